@@ -106,6 +106,8 @@
     <assertj.version>3.27.7</assertj.version>
     <jgit.version>7.6.0.202603022253-r</jgit.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <!-- drives Debian's chromium-driver in the tests of the web page -->
+    <selenium.version>4.53.0</selenium.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.24.0</google.java.format.version>
@@ -136,6 +138,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
@@ -191,6 +194,7 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <!-- Reads clones, and writes git histories in tests, without a git program. -->
       <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId><version>${jgit.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><version>${testcontainers.version}</version></dependency>

@@ -12,6 +12,7 @@
 
   <properties>
     <hookline.lib>console</hookline.lib>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
@@ -22,11 +23,12 @@
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -7,7 +7,11 @@ export default [
     languageOptions: { globals: { ...globals.browser, echarts: "readonly" } },
     rules: {
       eqeqeq: ["error", "always", { null: "ignore" }],
+      curly: ["error", "multi-line"],
       "no-eval": "error",
+      "no-multi-assign": "error",
+      "no-nested-ternary": "error",
+      "no-unused-expressions": "error",
       "no-var": "error",
       "prefer-const": "error",
       // Browser globals with these names would hide a missing variable.

@@ -26,6 +26,8 @@
     <!-- A module whose tests run on containers adds these two itself. -->
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><optional>true</optional></dependency>
+    <!-- A module whose tests need a browser adds this itself. -->
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -13,12 +13,18 @@
 
   <properties>
     <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -50,6 +56,10 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <!-- The console's tests use this module's fixtures. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

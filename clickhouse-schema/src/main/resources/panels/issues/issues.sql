@@ -10,13 +10,13 @@ FROM internal_periods(period = {period:String}, tz = {tz:String},
 LEFT JOIN
 (
     SELECT
-        toDate(dateTrunc({period:String}, change.2, {tz:String})) AS period_start,
-        countIf(change.1 = 'created') AS created,
-        countIf(change.1 = 'resolved') AS resolved
+        toDate(dateTrunc({period:String}, transition_at, {tz:String})) AS period_start,
+        countIf(transition = 'created') AS created,
+        countIf(transition = 'resolved') AS resolved
     FROM v_issues
-    ARRAY JOIN [('created', created_at), ('resolved', assumeNotNull(resolved_at))] AS change
+    ARRAY JOIN ['created', 'resolved'] AS transition, [created_at, assumeNotNull(resolved_at)] AS transition_at
     WHERE org = {org:String}
-        AND change.2 >= {from:DateTime64(3, 'UTC')} AND change.2 < {to:DateTime64(3, 'UTC')}
+        AND transition_at >= {from:DateTime64(3, 'UTC')} AND transition_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR (source, repo_id) IN (
             SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

@@ -1,69 +1,141 @@
 // The alerts on the page System: the latest outbox messages, their destinations and the rules.
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
-import { capitalized, element, replace } from "./dom.js";
+import { capitalized, element, replaceIfChanged } from "./dom.js";
 import { tableView } from "./table.js";
 import { parameter } from "./url.js";
 
 const REFRESH_MS = 2_000;
 const LEVELS = {
-  sent: "good", running: "good", pending: "warning", sending: "warning", waiting: "warning",
-  failed: "bad", held: "bad", broken: "bad", disabled: "bad",
+  sent: "good",
+  running: "good",
+  pending: "warning",
+  sending: "warning",
+  waiting: "warning",
+  failed: "bad",
+  held: "bad",
+  broken: "bad",
+  disabled: "bad",
 };
 
 export const alertCards = element("div", { id: "alerts", class: "cards" });
 
-const state = (name) => element("span", { class: "state", "data-level": LEVELS[name] }, capitalized(name));
+const state = (name) =>
+  element("span", { class: "state", "data-level": LEVELS[name] }, capitalized(name));
 const time = (iso) => iso.slice(5, 19).replace("T", " ");
-const age = (seconds) => seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`;
-/** A cell of a Table. It is sorted and downloaded by its value, and shows its view. */
-const cell = (value, ...view) => ({ value, text: String(value ?? ""), view: view.length > 0 && view.flat() });
+const age = (seconds) => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
 
-function card(kind, title, about, ...content) {
-  return element("section", { class: `card ${kind}` },
-    element("div", { class: "title" }, element("h2", {}, title)), element("p", {}, about), ...content);
+/** Creates a cell of a ResultTable. Sorting and CSV use the value, and the page shows the view. */
+function cell(value, ...view) {
+  return { value, text: String(value ?? ""), view: view.length > 0 && view.flat() };
 }
 
-/** units has the label and the unit of each column. */
+function card(kind, title, about, ...content) {
+  return element(
+    "section",
+    { class: `card ${kind}` },
+    element("div", { class: "title" }, element("h2", {}, title)),
+    element("p", {}, about),
+    ...content,
+  );
+}
+
+/** Creates a card with a table. `units` maps the label of each column to its unit. */
 function tableCard(kind, title, about, units, rows) {
-  if (rows.length === 0) return card(kind, title, about, element("p", { class: "empty" }, "None yet"));
-  const table = { columns: Object.entries(units).map(([label, unit]) => ({ name: label, label, unit })), rows };
-  const created = card(kind, title, about, tableView(table, title, (row, i) => row[i].view));
+  if (rows.length === 0) {
+    return card(kind, title, about, element("p", { class: "empty" }, "None yet"));
+  }
+  const table = {
+    columns: Object.entries(units).map(([label, unit]) => ({ name: label, label, unit })),
+    rows,
+  };
+  const created = card(
+    kind,
+    title,
+    about,
+    tableView(table, title, (row, i) => row[i].view),
+  );
   created.firstChild.append(element("div", { class: "actions" }, csvButton(table, title)));
   return created;
 }
 
+function attemptText({ at, result, detail }) {
+  return `${time(at)} ${result}${detail && `: ${detail}`}`;
+}
+
 function messageRow(message) {
-  const attempts = message.history.map(({ at, result, detail }) => `${time(at)} ${result}${detail && `: ${detail}`}`);
+  const attempts = message.history.map(attemptText);
+  const waitsFor = message.due_at
+    ? `due at ${time(message.due_at)}`
+    : "behind an earlier message of its subject";
+  const origin = element("p", {}, `${message.org} · ${message.rule} · ${message.id}`);
   return [
-    cell(message.text, message.text, element("p", {}, `${message.org} · ${message.rule} · ${message.id}`)),
-    cell(message.state, state(message.state)), cell(message.destination),
+    cell(message.text, message.text, origin),
+    cell(message.state, state(message.state)),
+    cell(message.destination),
     { ...cell(message.created_at), text: time(message.created_at) },
-    cell(attempts, attempts.map((attempt) => element("div", {}, attempt)), message.state === "pending"
-      && element("p", {}, message.due_at ? `due at ${time(message.due_at)}` : "behind an earlier message of its subject")),
+    cell(
+      attempts,
+      attempts.map((attempt) => element("div", {}, attempt)),
+      message.state === "pending" && element("p", {}, waitsFor),
+    ),
   ];
+}
+
+function ruleRow(rule) {
+  return [cell(rule.rule), cell(rule.state, state(rule.state)), cell(rule.detail)];
 }
 
 function destinationRow({ destination, disabled, pending, failed, oldestPendingSeconds }) {
   return [
-    cell(destination, destination, " ", disabled && state("disabled")), cell(pending, pending.toLocaleString("en")),
+    cell(destination, destination, " ", disabled && state("disabled")),
+    cell(pending, pending.toLocaleString("en")),
     pending ? cell(oldestPendingSeconds, age(oldestPendingSeconds)) : cell(null, "–"),
-    cell(failed, element("span", { "data-level": failed > 0 && "bad" }, failed.toLocaleString("en"))),
+    cell(
+      failed,
+      element("span", { "data-level": failed > 0 && "bad" }, failed.toLocaleString("en")),
+    ),
+  ];
+}
+
+function tableCards({ messages, destinations, rules }) {
+  return [
+    tableCard(
+      "wide",
+      "Last alerts",
+      "The newest 50 of all organisations, with times in UTC. “hookline outbox retry ID” sends a failed one again.",
+      { message: null, state: null, destination: null, created: null, attempts: null },
+      messages.map(messageRow),
+    ),
+    tableCard(
+      "table",
+      "Destinations",
+      "Events that the gateway accepted while Kafka was down wait under webhook-events.",
+      {
+        destination: null,
+        pending: "NUMBER",
+        "oldest pending": "SECONDS",
+        "failed or held": "NUMBER",
+      },
+      destinations.map(destinationRow),
+    ),
+    tableCard(
+      "table",
+      "Alert rules",
+      "One SQL file each. “hookline alerts test RULE” shows what a rule would send.",
+      { rule: null, state: null, detail: null },
+      rules.map(ruleRow),
+    ),
   ];
 }
 
 /** Replaces only the cards that have changed. */
-function show({ problem, messages, destinations, rules }) {
-  const cards = problem ? [card("wide", "Alerts", problem)] : [
-    tableCard("wide", "Last alerts", "The newest 50 of all organisations, with times in UTC. “hookline outbox retry ID” sends a failed one again.",
-      { message: null, state: null, destination: null, created: null, attempts: null }, messages.map(messageRow)),
-    tableCard("table", "Destinations", "Events that the gateway accepted while Kafka was down wait under webhook-events.",
-      { destination: null, pending: "NUMBER", "oldest pending": "SECONDS", "failed or held": "NUMBER" }, destinations.map(destinationRow)),
-    tableCard("table", "Alert rules", "One SQL file each. “hookline alerts test RULE” shows what a rule would send.",
-      { rule: null, state: null, detail: null }, rules.map((rule) => [cell(rule.rule), cell(rule.state, state(rule.state)), cell(rule.detail)])),
-  ];
+function show(response) {
+  const cards = response.problem
+    ? [card("wide", "Alerts", response.problem)]
+    : tableCards(response);
   if (alertCards.children.length !== cards.length) alertCards.replaceChildren(...cards);
-  cards.forEach((created, i) => alertCards.children[i].isEqualNode(created) || replace(alertCards.children[i], created));
+  cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));
 }
 
 /** Keeps the cards up to date while the page System is open. */

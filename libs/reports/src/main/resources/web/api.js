@@ -8,7 +8,9 @@ export async function get(path, parameters = {}, timeoutMs = 90_000) {
   const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) }).catch(() => {
     throw new Error("The console is not responding.");
   });
-  if (!response.ok) throw Object.assign(new Error(await response.text()), { isPermanent: response.status < 500 });
+  if (!response.ok) {
+    throw Object.assign(new Error(await response.text()), { isPermanent: response.status < 500 });
+  }
   return response.json();
 }
 
@@ -19,11 +21,18 @@ export async function get(path, parameters = {}, timeoutMs = 90_000) {
 export function poller(task) {
   let latestRun = 0;
   let timer;
-  return async function run() {
+
+  async function run() {
     const thisRun = ++latestRun;
     clearTimeout(timer);
     const delay = await task(() => thisRun !== latestRun);
-    const next = () => document.hidden ? (timer = setTimeout(next, 500)) : run();
-    if (delay && thisRun === latestRun) timer = setTimeout(next, delay);
-  };
+    if (delay && thisRun === latestRun) timer = setTimeout(runWhenVisible, delay);
+  }
+
+  function runWhenVisible() {
+    if (document.hidden) timer = setTimeout(runWhenVisible, 500);
+    else run();
+  }
+
+  return run;
 }

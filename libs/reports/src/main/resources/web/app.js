@@ -13,12 +13,21 @@ import { showTracePage, TRACE_PAGES } from "./trace.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
-/** How many cards fill the first screen. The next one must be wide, or the last row would change. */
+const NO_DATA_YET =
+  "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
+/** How many cards fill the first screen. The next card must be wide, or it would change the last row. */
 const FIRST_SCREEN = { delivery: 5 };
 /** Former pages, which are now parts of System. */
 const MOVED = ["data", "alerts", "pipeline"];
+const SCOPE_FILTERS = [
+  { name: "team", sqlName: "team", plural: "teams" },
+  { name: "repo", sqlName: "repo_id", plural: "repositories" },
+  { name: "service", sqlName: "service", plural: "services" },
+];
 const main = document.querySelector("main");
-const [content, scope, problem] = ["page", "scope", "problem"].map((id) => document.getElementById(id));
+const [content, scope, problem] = ["page", "scope", "problem"].map((id) =>
+  document.getElementById(id),
+);
 
 let pages;
 /** The latest requested URL and the URL whose cards are shown, both without the details dialog. */
@@ -30,28 +39,39 @@ const showPage = poller(async (isOutdated) => {
   const page = currentPage();
   let failure, delay;
   try {
-    const [choices] = await Promise.all([get("choices", { org: parameter("org") }), showNavigation()]);
+    const [choices] = await Promise.all([
+      get("choices", { org: parameter("org") }),
+      showNavigation(),
+    ]);
     if (!isOutdated()) delay = await showCards(page, choices, isOutdated);
   } catch (error) {
     failure = error;
   }
   if (isOutdated()) return null;
   if (failure && shownUrl !== requestedUrl) showMessage(page);
-  setText(problem, !failure ? "" : failure.isPermanent ? `Check the filters: ${failure.message}`
-    : `${failure.message} The page is not up to date, and will retry.`);
+  setText(problem, failure ? failureText(failure) : "");
   content.classList.remove("outdated");
   main.ariaBusy = false;
-  return failure && !failure.isPermanent ? RETRY_MS : delay ?? REFRESH_MS;
+  return failure && !failure.isPermanent ? RETRY_MS : (delay ?? REFRESH_MS);
 });
+
+function failureText({ isPermanent, message }) {
+  return isPermanent
+    ? `Check the filters: ${message}`
+    : `${message} The page is not up to date, and will retry.`;
+}
 
 function currentPage() {
   return parameter("page") || "delivery";
 }
 
 async function loadPages() {
-  const loaded = new Map(Object.entries({ ...await get("pages"), setup: [] }));
-  document.querySelector("nav").replaceChildren(
-    ...[...loaded.keys()].map((page) => element("a", { "data-page": page }, pageTitle(page))));
+  const loaded = new Map(Object.entries({ ...(await get("pages")), setup: [] }));
+  document
+    .querySelector("nav")
+    .replaceChildren(
+      ...[...loaded.keys()].map((page) => element("a", { "data-page": page }, pageTitle(page))),
+    );
   return loaded;
 }
 
@@ -93,61 +113,87 @@ async function showCards(page, choices, isOutdated) {
   setTimeout(() => showFilters(choices)); // while the panels load
   if (!isPage(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
-    return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`
-      : "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.");
+    const unknown = `No data: no event of the organisation “${choices.org}” has arrived.`;
+    return showMessage(page, choices.org ? unknown : NO_DATA_YET);
   }
-  if (!choices.hasEvents) {
-    if (shownUrl !== `${requestedUrl} without events`) showMessage(page);
-    shownUrl = `${requestedUrl} without events`;
-    await showFirstStep(content, choices.org, isOutdated);
-    return RETRY_MS;
-  }
-  if (TRACE_PAGES.includes(page)) {
-    const title = await showTracePage(page, content, choices.org, isOutdated);
-    if (isOutdated()) return;
-    if (shownUrl !== requestedUrl) scrollTo(0, 0);
-    shownUrl = requestedUrl;
-    showTitle(title ?? pageTitle(page));
-    return setText(scope, `${choices.org}, times in ${parameter("tz") || "UTC"}`);
-  }
-  if (page === "setup") {
-    if (shownUrl !== requestedUrl) showMessage(page);
-    const { filter, delay } = await showSetup(content, choices.org, isOutdated);
-    if (isOutdated()) return;
-    shownUrl = requestedUrl;
-    setText(scope, filter);
-    return delay;
-  }
-  // Load and render the first screen, then the cards below it.
-  const load = (panels) => Promise.all(panels.map(async (panel) =>
-    ({ panel, ...await get("panel", { name: panel.name, ...filters() }).catch((error) => ({ error })) })));
-  const split = FIRST_SCREEN[page] ?? Infinity;
-  const first = await load(pages.get(page).slice(0, split));
+  if (!choices.hasEvents) return showWithoutEvents(page, choices.org, isOutdated);
+  if (TRACE_PAGES.includes(page)) return showTrace(page, choices.org, isOutdated);
+  if (page === "setup") return showSetupPage(choices.org, isOutdated);
+  return showPanels(page, isOutdated);
+}
+
+async function showWithoutEvents(page, org, isOutdated) {
+  if (shownUrl !== `${requestedUrl} without events`) showMessage(page);
+  shownUrl = `${requestedUrl} without events`;
+  await showFirstStep(content, org, isOutdated);
+  return RETRY_MS;
+}
+
+async function showTrace(page, org, isOutdated) {
+  const title = await showTracePage(page, content, org, isOutdated);
   if (isOutdated()) return;
-  const loaded = first.find((response) => response.table);
-  if (!loaded) throw first[0].error;
+  if (shownUrl !== requestedUrl) scrollTo(0, 0);
+  shownUrl = requestedUrl;
+  showTitle(title ?? pageTitle(page));
+  setText(scope, `${org}, times in ${parameter("tz") || "UTC"}`);
+}
+
+async function showSetupPage(org, isOutdated) {
+  if (shownUrl !== requestedUrl) showMessage("setup");
+  const { filter, delay } = await showSetup(content, org, isOutdated);
+  if (isOutdated()) return;
+  shownUrl = requestedUrl;
+  setText(scope, filter);
+  return delay;
+}
+
+/** Loads and renders the first screen of panels, and then the panels below it. */
+async function showPanels(page, isOutdated) {
+  const split = FIRST_SCREEN[page] ?? Infinity;
+  const firstScreen = await Promise.all(pages.get(page).slice(0, split).map(loadPanel));
+  if (isOutdated()) return;
+  const loaded = firstScreen.find((response) => response.table);
+  if (!loaded) throw firstScreen[0].error;
   if (shownUrl !== requestedUrl) showMessage(page);
   shownUrl = requestedUrl;
   setText(scope, loaded.filter);
-  const timeUnit = sharedTimeUnit(first);
-  first.forEach((response) => showCard({ ...response, timeUnit }));
+  const timeUnit = sharedTimeUnit(firstScreen);
+  firstScreen.forEach((response) => showCard({ ...response, timeUnit }));
   content.classList.remove("outdated");
-  await new Promise((resolve) => setTimeout(resolve, 20));
-  const others = await load(pages.get(page).slice(split));
+  await sleep(20); // lets the browser paint
+  const belowFirstScreen = await Promise.all(pages.get(page).slice(split).map(loadPanel));
   if (isOutdated()) return;
-  others.forEach((response) => showCard({ ...response, timeUnit }));
-  const failed = [...first, ...others].find((response) => response.error);
+  belowFirstScreen.forEach((response) => showCard({ ...response, timeUnit }));
+  const failed = [...firstScreen, ...belowFirstScreen].find((response) => response.error);
   if (failed) throw failed.error;
+}
+
+/** Returns the panel with its table and its filter in words, or with an error. */
+async function loadPanel(panel) {
+  try {
+    return { panel, ...(await get("panel", { name: panel.name, ...filters() })) };
+  } catch (error) {
+    return { panel, error };
+  }
+}
+
+function sleep(ms) {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/** Returns a note such as "all teams" if a panel cannot apply a selected filter. */
+function ignoredFiltersNote(panel) {
+  const ignored = SCOPE_FILTERS.filter(
+    ({ name, sqlName }) => parameter(name) && !panel.parameters.includes(sqlName),
+  );
+  return ignored.length > 0 && `all ${ignored.map(({ plural }) => plural).join(" and ")}`;
 }
 
 function showCard(response) {
   const { panel, table, timeUnit } = response;
   const old = document.getElementById(`panel-${panel.name}`);
   if (old && (response.error || rendered.get(old) === JSON.stringify(response))) return;
-  const ignored = [["team", "team", "teams"], ["repo", "repo_id", "repositories"], ["service", "service", "services"]]
-    .filter(([filter, name]) => parameter(filter) && !panel.parameters.includes(name))
-    .map(([, , all]) => all);
-  const card = panelCard(panel, { table, timeUnit, link, note: ignored.length > 0 && `all ${ignored.join(" and ")}` });
+  const card = panelCard(panel, { table, timeUnit, link, note: ignoredFiltersNote(panel) });
   rendered.set(card, JSON.stringify(response));
   if (old) replace(old, card);
   else if (panel === pages.get(currentPage())[0]) content.prepend(card);
@@ -171,7 +217,7 @@ function route() {
     main.ariaBusy = true;
     content.classList.add("outdated");
     // Start polling the pipeline after the panels have loaded, or after 1 s.
-    Promise.race([showPage(), new Promise((resolve) => setTimeout(resolve, 1_000))]).then(watchPipeline);
+    Promise.race([showPage(), sleep(1_000)]).then(watchPipeline);
     watchAlerts();
   }
   showDetails();
@@ -182,9 +228,9 @@ addEventListener("click", (event) => {
   const target = event.target.closest("a[href^='?']");
   if (target && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
-    const before = link();
+    const previousUrl = link();
     navigate(target.getAttribute("href"));
-    if (link() !== before) scrollTo(0, 0);
+    if (link() !== previousUrl) scrollTo(0, 0);
   }
 });
 route();

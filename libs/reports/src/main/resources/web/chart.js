@@ -1,9 +1,15 @@
-// Draws line and bar charts with ECharts, and rows of stacked bars as HTML. The colours are those of style.css.
+// Draws line and bar charts with ECharts, and rows of stacked bars as HTML. The colours come from style.css.
 import { capitalized, element } from "./dom.js";
 import { linkedText } from "./table.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
-const TIME_UNITS = [[86_400, " d"], [3_600, " h"], [60, " min"], [1, " s"]];
+const TIME_UNITS = [
+  [86_400, " d"],
+  [3_600, " h"],
+  [60, " min"],
+  [1, " s"],
+];
+const SYMBOLS = ["circle", "diamond", "rect"];
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
 /** Renders once it has a size, and disposes of the chart when it is removed. */
@@ -36,41 +42,87 @@ addEventListener("DOMContentLoaded", () => customElements.define("hookline-chart
 /** Creates a chart from a table. A click on a bar or point calls the optional open(row, column). */
 export function chartView(panel, table, timeUnit, open) {
   const label = `Chart: ${panel.title}. The button Table shows its numbers.`;
-  return Object.assign(element("hookline-chart", { role: "img", "aria-label": label }),
-    { open, options: () => options(panel, table, timeUnit) });
+  return Object.assign(element("hookline-chart", { role: "img", "aria-label": label }), {
+    open,
+    options: () => options(panel, table, timeUnit),
+  });
 }
 
 /** Creates a bar for each row, from the parts of its lead time. The name leads to the row's page. */
 export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
-  const [title, lead] = ["title", "lead_seconds"].map((name) => columns.findIndex((column) => column.name === name));
+  const [title, lead] = ["title", "lead_seconds"].map((name) =>
+    columns.findIndex((column) => column.name === name),
+  );
   const parts = [...columns.keys()].filter((i) => columns[i].unit === "SECONDS" && i !== lead);
   const total = (row) => row[lead]?.value ?? sum(parts.map((i) => row[i].value));
   const longest = Math.max(...rows.map(total)) || 1;
-  const line = (row) => {
-    const known = parts.filter((i) => row[i].value !== null);
-    const text = (i) => `${seriesName(columns[i])} ${row[i].text}`;
-    const label = known.map(text).join(", ") || "The parts are not known";
-    const bar = element("div", { class: "stack", role: "img", "aria-label": label, title: label, style: `width: ${100 * total(row) / longest}%` },
-      known.map((i) => element("span", { style: `width: ${100 * row[i].value / (total(row) || 1)}%; background: var(--series-${parts.indexOf(i) % 4})` })));
-    return element("li", {},
-      element("div", { class: "name", title: row[title]?.value }, linkedText(columns, row, 0), " ", row[title]?.value), element("div", {}, bar),
-      element("span", { class: "number" }, row[lead]?.text ?? `${(total(row) / divisor).toFixed(1)}${unit}`));
-  };
-  return element("div", { class: "bars" },
-    element("ol", { class: "scroll", tabindex: 0, "aria-label": panel.title }, rows.map(line)),
-    element("p", { class: "keys" }, parts.map((i, n) => element("span", { style: `--key: var(--series-${n % 4})` }, seriesName(columns[i])))));
+  function rowView(row) {
+    const name = element(
+      "div",
+      { class: "name", title: row[title]?.value },
+      linkedText(columns, row, 0),
+      " ",
+      row[title]?.value,
+    );
+    const segments = parts.map((i) => ({ ...row[i], name: seriesName(columns[i]) }));
+    const amount = row[lead]?.text ?? `${(total(row) / divisor).toFixed(1)}${unit}`;
+    return element(
+      "li",
+      {},
+      name,
+      element("div", {}, stackedBar(segments, total(row), longest)),
+      element("span", { class: "number" }, amount),
+    );
+  }
+  const keys = parts.map((i, n) =>
+    element("span", { style: `--key: var(--series-${n % 4})` }, seriesName(columns[i])),
+  );
+  return element(
+    "div",
+    { class: "bars" },
+    element("ol", { class: "scroll", tabindex: 0, "aria-label": panel.title }, rows.map(rowView)),
+    element("p", { class: "keys" }, keys),
+  );
+}
+
+/** Creates one bar, scaled to the longest row. Segments with an unknown value are left out. */
+function stackedBar(segments, total, longest) {
+  const known = segments.filter(({ value }) => value !== null);
+  const label =
+    known.map(({ name, text }) => `${name} ${text}`).join(", ") || "The parts are not known";
+  function segmentView(segment) {
+    const width = (100 * segment.value) / (total || 1);
+    return element("span", {
+      style: `width: ${width}%; background: var(--series-${segments.indexOf(segment) % 4})`,
+    });
+  }
+  const style = `width: ${(100 * total) / longest}%`;
+  return element(
+    "div",
+    { class: "stack", role: "img", "aria-label": label, title: label, style },
+    known.map(segmentView),
+  );
 }
 
 /** Returns the [seconds, suffix] that all time axes of a page use: the largest unit that suits its highest and its lowest chart. */
 export function sharedTimeUnit(responses) {
   const peaks = responses
-    .filter(({ panel, table }) => ["line", "bar", "stacked"].includes(panel.chart) && table?.columns[1].unit === "SECONDS")
-    .map(({ panel, table }) => Math.max(0, ...table.rows.flatMap((row) => {
-      const values = row.slice(1).map(({ value }) => value);
-      return panel.chart === "stacked" ? sum(values) : values;
-    })))
+    .filter(hasTimeAxis)
+    .map(peakOf)
     .filter((peak) => peak > 0);
-  return TIME_UNITS.find(([seconds]) => Math.max(...peaks) >= 3 * seconds && Math.min(...peaks) >= seconds / 2) ?? TIME_UNITS.at(-1);
+  const suits = ([seconds]) =>
+    Math.max(...peaks) >= 3 * seconds && Math.min(...peaks) >= seconds / 2;
+  return TIME_UNITS.find(suits) ?? TIME_UNITS.at(-1);
+}
+
+function hasTimeAxis({ panel, table }) {
+  return ["line", "bar", "stacked"].includes(panel.chart) && table?.columns[1].unit === "SECONDS";
+}
+
+/** Returns the height of a chart's highest point or bar. */
+function peakOf({ panel, table }) {
+  const valuesByRow = table.rows.map((row) => row.slice(1).map(({ value }) => value));
+  return Math.max(0, ...(panel.chart === "stacked" ? valuesByRow.map(sum) : valuesByRow.flat()));
 }
 
 function sum(values) {
@@ -85,7 +137,9 @@ function axisText({ name, label }, text) {
   if (name !== "period_start") return text;
   const [year, month, day] = text.split("-").map(Number);
   if (label === "year") return year;
-  return ["day", "week"].includes(label) ? `${day} ${MONTHS[month - 1]}` : `${MONTHS[month - 1]} ${year}`;
+  return ["day", "week"].includes(label)
+    ? `${day} ${MONTHS[month - 1]}`
+    : `${MONTHS[month - 1]} ${year}`;
 }
 
 function seriesName({ label }) {
@@ -93,54 +147,115 @@ function seriesName({ label }) {
 }
 
 function tooltip(columns, row, isRunning) {
-  return element("div", { class: "tooltip" }, columns.flatMap((column, i) =>
-    [element("span", {}, seriesName(column)), element("strong", {}, row[i].text, i === 0 && isRunning && ", so far")]));
+  return element(
+    "div",
+    { class: "tooltip" },
+    columns.flatMap((column, i) => [
+      element("span", {}, seriesName(column)),
+      element("strong", {}, row[i].text, i === 0 && isRunning && ", so far"),
+    ]),
+  );
 }
 
-/** The running period is a pale bar, or a hollow point at the end of a dashed line. That line is a series of its own. */
+/** Returns ECharts' series for all columns after the first. */
 function series(panel, { columns, rows }, divisor, running) {
   return columns.slice(1).flatMap((column, i) => {
     const color = colour(column.name === "failed" ? "series-failed" : `series-${i % 4}`);
-    const data = rows.map((row) => ({ value: row[i + 1].value === null ? null : row[i + 1].value / divisor, column: i + 1 }));
-    const common = { name: seriesName(column), color, data };
-    if (panel.chart !== "line") {
-      if (running) data.at(-1).itemStyle = { opacity: 0.4 };
-      return { ...common, type: "bar", stack: panel.chart === "stacked" ? "all" : undefined, barMaxWidth: 36 };
-    }
-    const line = { ...common, type: "line", symbol: ["circle", "diamond", "rect"][i % 3], symbolSize: rows.length > 40 ? 5 : 9, showAllSymbol: true };
-    if (!running) return line;
-    const last = { ...data.pop(), itemStyle: { color: colour("card"), borderColor: color, borderWidth: 1.5 } };
-    const start = data.map((point, n) => n === data.length - 1 ? { ...point, symbol: "none" } : null);
-    return [line, { ...line, data: [...start, last], lineStyle: { type: [3, 3], opacity: 0.7 } }];
+    const point = ({ value }) => ({
+      value: value === null ? null : value / divisor,
+      column: i + 1,
+    });
+    const common = { name: seriesName(column), color, data: rows.map((row) => point(row[i + 1])) };
+    return panel.chart === "line"
+      ? lineSeries(common, SYMBOLS[i % 3], running)
+      : barSeries(common, panel.chart === "stacked", running);
   });
+}
+
+/** Draws the running period as a pale bar. */
+function barSeries(common, isStacked, running) {
+  if (running) common.data.at(-1).itemStyle = { opacity: 0.4 };
+  return { ...common, type: "bar", stack: isStacked ? "all" : undefined, barMaxWidth: 36 };
+}
+
+/** Draws the running period as a hollow point at the end of a dashed line, which is a second series. */
+function lineSeries(common, symbol, running) {
+  const { data, color } = common;
+  const line = {
+    ...common,
+    type: "line",
+    symbol,
+    symbolSize: data.length > 40 ? 5 : 9,
+    showAllSymbol: true,
+  };
+  if (!running) return line;
+  const last = {
+    ...data.pop(),
+    itemStyle: { color: colour("card"), borderColor: color, borderWidth: 1.5 },
+  };
+  const start = data.map((point, n) =>
+    n === data.length - 1 ? { ...point, symbol: "none" } : null,
+  );
+  return [line, { ...line, data: [...start, last], lineStyle: { type: [3, 3], opacity: 0.7 } }];
 }
 
 function options(panel, table, timeUnit) {
   const { columns, rows } = table;
   const [divisor, unit] = { SECONDS: timeUnit, SHARE: [0.01, " %"] }[columns[1].unit] ?? [1, ""];
-  const isRunning = (row) => table.running && columns[0].name === "period_start" && row === rows.length - 1;
+  const isRunning = (row) =>
+    table.running && columns[0].name === "period_start" && row === rows.length - 1;
   const running = isRunning(rows.length - 1);
-  // Labels are counted from the last one, so that the running period has one.
+  // Labels are counted from the end, so that the running period always has a label.
   const hasLabel = (row) => (rows.length - 1 - row) % Math.ceil(rows.length / 5) === 0;
   const text = { color: colour("muted") };
   const line = { lineStyle: { color: colour("line") } };
   return {
     animation: false,
     textStyle: { fontFamily: getComputedStyle(document.body).fontFamily },
-    grid: { left: 4, right: 10, top: unit ? 12 : 28, bottom: 60, outerBounds: { left: 0, right: 0, top: 0, bottom: 24 } },
-    legend: { type: "scroll", bottom: 2, padding: 0, icon: "roundRect", itemWidth: 10, itemHeight: 10, itemGap: 8, textStyle: text },
+    grid: {
+      left: 4,
+      right: 10,
+      top: unit ? 12 : 28,
+      bottom: 60,
+      outerBounds: { left: 0, right: 0, top: 0, bottom: 24 },
+    },
+    legend: {
+      type: "scroll",
+      bottom: 2,
+      padding: 0,
+      icon: "roundRect",
+      itemWidth: 10,
+      itemHeight: 10,
+      itemGap: 8,
+      textStyle: text,
+    },
     tooltip: {
-      trigger: "axis", confine: true, backgroundColor: colour("card"), borderColor: colour("line"),
+      trigger: "axis",
+      confine: true,
+      backgroundColor: colour("card"),
+      borderColor: colour("line"),
       formatter: ([{ dataIndex }]) => tooltip(columns, rows[dataIndex], isRunning(dataIndex)),
     },
     xAxis: {
-      type: "category", axisLine: line,
-      data: rows.map(([cell], row) => `${axisText(columns[0], cell.text)}${isRunning(row) ? "\nso far" : ""}`),
-      axisLabel: { ...text, lineHeight: 14, interval: columns[0].name === "period_start" ? hasLabel : "auto" },
+      type: "category",
+      axisLine: line,
+      data: rows.map(
+        ([cell], row) => `${axisText(columns[0], cell.text)}${isRunning(row) ? "\nso far" : ""}`,
+      ),
+      axisLabel: {
+        ...text,
+        lineHeight: 14,
+        interval: columns[0].name === "period_start" ? hasLabel : "auto",
+      },
     },
     yAxis: {
-      name: unit ? "" : panel.unit, nameTextStyle: { ...text, align: "left" }, nameGap: 10, splitNumber: 4, splitLine: line,
-      minInterval: columns[1].unit === "SHARE" ? 0 : 1, axisLabel: { ...text, formatter: `{value}${unit}` },
+      name: unit ? "" : panel.unit,
+      nameTextStyle: { ...text, align: "left" },
+      nameGap: 10,
+      splitNumber: 4,
+      splitLine: line,
+      minInterval: columns[1].unit === "SHARE" ? 0 : 1,
+      axisLabel: { ...text, formatter: `{value}${unit}` },
     },
     series: series(panel, table, divisor, running),
   };

@@ -1,4 +1,4 @@
-// Downloads a Table of the API as CSV (RFC 4180) that is safe to open in a spreadsheet.
+// Downloads a ResultTable of the API as CSV (RFC 4180) that is safe to open in a spreadsheet.
 import { capitalized, element } from "./dom.js";
 
 const UNITS = { SECONDS: "seconds", SHARE: "share of 1" };
@@ -6,37 +6,56 @@ const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d+)?Z?$/;
 /** Where a formula could start. A spreadsheet with another separator also starts a cell after a semicolon, tab or line break. */
 const FORMULA = /^(?=[\t\r\n])|(?<=^|[;\t\r\n])(?=[\s\p{C}"]*[=+\-@＝＋－＠﹦﹢﹣﹫])/gu;
 
-/** A number stays a number. A text is quoted, and an apostrophe keeps it from being a formula. */
+/** Formats a field. Quotes a text, and puts an apostrophe before anything that looks like a formula. */
 function field(value) {
   if (typeof value === "number") return String(value);
   const text = [value ?? ""].flat().join(", ");
   return text && `"${text.replace(FORMULA, "'").replaceAll('"', '""')}"`;
 }
 
+function areTimestamps(values) {
+  const present = values.filter(Boolean);
+  return present.length > 0 && present.every((value) => TIMESTAMP.test(value));
+}
+
 function header({ columns, rows }, i) {
   const { name, label, unit } = columns[i];
-  const metric = columns.find((column) => [`${column.name}_counts`, `${column.name}_change`].includes(name));
-  if (metric) {
-    return `${metric.label}, ${name.endsWith("_counts") ? "based on" : `change (${metric.unit === "SHARE" ? "points" : "%"})`}`;
-  }
-  const isTime = rows.some((row) => TIMESTAMP.test(row[i].value)) && rows.every((row) => !row[i].value || TIMESTAMP.test(row[i].value));
-  const suffix = name === "deployment_frequency" ? "per week" : isTime ? "UTC" : UNITS[unit];
+  const metric = columns.find((column) =>
+    [`${column.name}_counts`, `${column.name}_change`].includes(name),
+  );
+  if (metric && name.endsWith("_counts")) return `${metric.label}, based on`;
+  if (metric) return `${metric.label}, change (${metric.unit === "SHARE" ? "points" : "%"})`;
+  if (name === "deployment_frequency") return `${label} (per week)`;
+  const suffix = areTimestamps(rows.map((row) => row[i].value)) ? "UTC" : UNITS[unit];
   return suffix ? `${label} (${suffix})` : label;
 }
 
-/** Has the raw values, without link and trend columns. The byte order mark tells Excel that it is UTF-8. */
+/** Returns a file with the raw values, without link and trend columns. The byte order mark tells Excel that it is UTF-8. */
 function csv(table) {
-  const kept = [...table.columns.keys()].filter((i) => !/(^|_)(link|trend)$/.test(table.columns[i].name));
-  const lines = [kept.map((i) => capitalized(header(table, i))), ...table.rows.map((row) => kept.map((i) => row[i].value))];
+  const kept = [...table.columns.keys()].filter(
+    (i) => !/(^|_)(link|trend)$/.test(table.columns[i].name),
+  );
+  const lines = [
+    kept.map((i) => capitalized(header(table, i))),
+    ...table.rows.map((row) => kept.map((i) => row[i].value)),
+  ];
   return `\ufeff${lines.map((values) => `${values.map(field).join(",")}\r\n`).join("")}`;
 }
 
 /** Creates the button that downloads a table. The file is named after the title. */
 export function csvButton(table, title) {
-  const button = element("button", { type: "button", class: "csv", "aria-label": `Download CSV: ${title}` }, "CSV");
+  const button = element(
+    "button",
+    { type: "button", class: "csv", "aria-label": `Download CSV: ${title}` },
+    "CSV",
+  );
   button.addEventListener("click", () => {
     const href = URL.createObjectURL(new Blob([csv(table)], { type: "text/csv;charset=utf-8" }));
-    element("a", { href, download: `hookline-${title.toLowerCase().replace(/[^\p{L}\d]+/gu, "-").slice(0, 80)}.csv` }).click();
+    const name = title
+      .toLowerCase()
+      .replace(/[^\p{L}\d]+/gu, "-")
+      .slice(0, 80);
+    element("a", { href, download: `hookline-${name}.csv` }).click();
     setTimeout(() => URL.revokeObjectURL(href), 60_000);
   });
   return button;

@@ -43,19 +43,34 @@ function cellOf({ columns }, row, name) {
 }
 
 async function explanation() {
-  const { title, about, filter, total, notCounted, candidates, table } =
-    await get("explain", { name: parameter("explain"), ...filters(), ...parameters("at", "series") });
+  const { title, about, filter, total, notCounted, candidates, table } = await get("explain", {
+    name: parameter("explain"),
+    ...filters(),
+    ...parameters("at", "series"),
+  });
   const entity = table.columns.findIndex(({ name }) => name === "entity_id");
   table.columns[entity].label = "events";
-  const eventsLink = (row, i) => i === entity && row[i].value
-    && element("a", { href: explanationLink({ entity: row[i].value, object: cellOf(table, row, "object").text }) }, "Events");
+  function eventsLink(row, i) {
+    if (i !== entity || !row[i].value) return null;
+    const href = explanationLink({
+      entity: row[i].value,
+      object: cellOf(table, row, "object").text,
+    });
+    return element("a", { href }, "Events");
+  }
   return [
     title,
     element("p", {}, filter),
     element("p", { class: "total" }, capitalized(total)),
     ...noteViews(table),
-    element("p", {}, about, notCounted && ` Not counted: ${notCounted}.`,
-      table.rows.length < candidates && ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`),
+    element(
+      "p",
+      {},
+      about,
+      notCounted && ` Not counted: ${notCounted}.`,
+      table.rows.length < candidates &&
+        ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`,
+    ),
     candidates > 0 && element("div", { class: "actions" }, csvButton(table, title)),
     candidates > 0 && tableView(table, "Candidates", eventsLink),
   ];
@@ -66,17 +81,26 @@ async function events() {
   // The ids mean nothing to a reader. The CSV has them.
   const withoutId = (cells) => cells.filter((_, i) => table.columns[i].name !== "event_id");
   const shown = { ...table, columns: withoutId(table.columns), rows: table.rows.map(withoutId) };
-  const payloadLink = (row, i) => shown.columns[i].name === "payload" && element("a", {
-    href: "api/payload" + query({ org: parameter("org"), source: cellOf(shown, row, "source").value, event: row[i].value }),
-    target: "_blank", class: "external",
-  }, "JSON");
+  function payloadLink(row, i) {
+    if (shown.columns[i].name !== "payload") return null;
+    const source = cellOf(shown, row, "source").value;
+    const href = `api/payload${query({ org: parameter("org"), source, event: row[i].value })}`;
+    return element("a", { href, target: "_blank", class: "external" }, "JSON");
+  }
   return [
     `Events of ${parameter("object") || parameter("entity")}`,
-    parameter("explain") && element("p", {}, element("a", { href: explanationLink() }, "← Back to the explanation")),
+    parameter("explain") &&
+      element("p", {}, element("a", { href: explanationLink() }, "← Back to the explanation")),
     table.rows.length > 0 && element("div", { class: "actions" }, csvButton(table, "Events")),
-    table.rows.length > 0 ? tableView(shown, "Events", payloadLink) : element("p", { class: "empty" }, "No data"),
+    table.rows.length > 0
+      ? tableView(shown, "Events", payloadLink)
+      : element("p", { class: "empty" }, "No data"),
   ];
 }
 
-dialog.addEventListener("close", () => !dialog.open && isSelected() && navigate(link()));
-dialog.addEventListener("mousedown", (event) => event.target === dialog && dialog.close());
+dialog.addEventListener("close", () => {
+  if (!dialog.open && isSelected()) navigate(link());
+});
+dialog.addEventListener("mousedown", (event) => {
+  if (event.target === dialog) dialog.close();
+});

@@ -29,6 +29,10 @@ export function replace(old, created) {
   controls(created)[focused]?.focus({ preventScroll: true });
 }
 
+export function replaceIfChanged(old, created) {
+  if (!old.isEqualNode(created)) replace(old, created);
+}
+
 export function capitalized(text) {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

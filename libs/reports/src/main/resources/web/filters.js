@@ -8,16 +8,26 @@ const PERIODS = ["day", "week", "month", "quarter", "year"];
 const form = document.getElementById("filters");
 const fields = form.elements;
 const toggle = document.getElementById("filters-toggle");
-let shown, known = { teams: [], repos: [], services: [] };
+let shown;
+let known = { teams: [], repos: [], services: [] };
 
 /** For each field that can be searched, the function that sets its value. */
 const searchable = Object.entries({
   service: () => known.services,
   team: () => known.teams,
   repo: () => known.repos,
-  tz: () => [...new Set([Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")])]
-    .filter((zone) => zone !== "UTC"),
-}).map(([name, names]) => [name, combobox(fields[name], names, (value) => navigate(link({ [name]: value })))]);
+  tz: timeZones,
+}).map(([name, names]) => [
+  name,
+  combobox(fields[name], names, (value) => navigate(link({ [name]: value }))),
+]);
+
+/** Returns the browser's zone first. UTC is the empty value, so it is not listed. */
+function timeZones() {
+  const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const zones = new Set([ownZone, ...Intl.supportedValuesOf("timeZone")]);
+  return [...zones].filter((zone) => zone !== "UTC");
+}
 
 function addDays(day, days) {
   return new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
@@ -54,12 +64,16 @@ function parseDay(text, fallback) {
 }
 
 function setOptions(select, values, selected) {
-  select.replaceChildren(...[...new Set([...values, selected])].map((value) => new Option(value, value)));
+  select.replaceChildren(
+    ...[...new Set([...values, selected])].map((value) => new Option(value, value)),
+  );
   select.value = selected;
 }
 
 function showDays() {
-  fields.from.parentElement.hidden = fields.to.parentElement.hidden = fields.range.value !== CUSTOM;
+  for (const field of [fields.from, fields.to]) {
+    field.parentElement.hidden = fields.range.value !== CUSTOM;
+  }
 }
 
 /** Updates the form if the choices or the filters have changed. */
@@ -69,7 +83,9 @@ export function showFilters(choices) {
   searchable.forEach(([name, setValue]) => setValue(filter[name]));
   if (shown === JSON.stringify([choices, filter])) return;
   shown = JSON.stringify([choices, filter]);
-  const [range] = Object.entries(ranges()).find(([, { from, to }]) => from === filter.from && to === filter.to) ?? [CUSTOM];
+  const [range] = Object.entries(ranges()).find(
+    ([, { from, to }]) => from === filter.from && to === filter.to,
+  ) ?? [CUSTOM];
   setOptions(fields.org, choices.orgs, choices.org);
   setOptions(fields.period, PERIODS, filter.period || "week");
   if (document.activeElement.type === "date") return; // the user is typing
@@ -83,14 +99,20 @@ export function showFilters(choices) {
 // On a phone the form is folded away.
 toggle.addEventListener("click", () => (toggle.ariaExpanded = form.classList.toggle("open")));
 // After the browser's Back the dates must follow the URL.
-addEventListener("popstate", (event) => event.isTrusted && form.querySelector("[type=date]:focus")?.blur());
+addEventListener("popstate", (event) => {
+  if (event.isTrusted) form.querySelector("[type=date]:focus")?.blur();
+});
 form.addEventListener("change", ({ target: { name, type, value } }) => {
   if (type === "date") {
-    if (form.checkValidity()) navigate(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
+    if (form.checkValidity()) {
+      navigate(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
+    }
   } else if (name === "range") {
     showDays();
     if (value !== CUSTOM) navigate(link(ranges()[value]));
   } else if (type === "select-one") {
-    navigate(link(name === "org" ? { org: value, team: "", repo: "", service: "" } : { [name]: value }));
+    navigate(
+      link(name === "org" ? { org: value, team: "", repo: "", service: "" } : { [name]: value }),
+    );
   }
 });

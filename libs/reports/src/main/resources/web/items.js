@@ -2,16 +2,20 @@
 import { element } from "./dom.js";
 import { objectLink } from "./url.js";
 
-/** Shortens a text from a payload and its words, and drops the characters that would reverse the text after them. */
+/** Truncates a text and its long words, and strips Unicode bidi controls. */
 export function plain(text, maxLength = 200) {
-  const characters = [...text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/(\S{80})\S+/gu, "$1…")];
+  const characters = [
+    ...text.replace(/[\u202a-\u202e\u2066-\u2069]/g, "").replace(/(\S{80})\S+/gu, "$1…"),
+  ];
   return characters.slice(0, maxLength).join("") + (characters.length > maxLength ? "…" : "");
 }
 
-/** A text that links to an HTTP URL, or to an object such as "change:KEY". Any other target is no link. */
+/** Links a text to an HTTP URL, or to an object such as "change:KEY". Ignores any other target. */
 export function linked(text, target) {
   const content = element("bdi", {}, plain(text));
-  if (/^https?:\/\//.test(target)) return element("a", { href: target, target: "_blank", class: "external" }, content);
+  if (/^https?:\/\//.test(target)) {
+    return element("a", { href: target, target: "_blank", class: "external" }, content);
+  }
   const isObject = /^(change|deployment|incident|issue|service|team):/.test(target);
   return isObject ? element("a", { href: objectLink(target) }, content) : content;
 }
@@ -20,17 +24,34 @@ export function statusTag({ text, level }) {
   return element("span", { class: "tag", "data-level": level }, plain(text, 30));
 }
 
+function itemView({ name, link, title, status, detail, wait }) {
+  const description = element(
+    "div",
+    {},
+    element("span", { class: "name" }, linked(name, link)),
+    " ",
+    element("bdi", {}, plain(title)),
+    detail ? element("p", {}, plain(detail, 400)) : null,
+  );
+  return element(
+    "li",
+    {},
+    statusTag(status),
+    description,
+    wait && element("p", { class: "wait" }, element("strong", {}, wait.value), " ", wait.label),
+  );
+}
+
 export function itemList(items) {
-  return items.length > 0 && element("ul", { class: "items" }, items.map(({ name, link, title, status, detail, wait }) =>
-    element("li", {},
-      statusTag(status),
-      element("div", {},
-        element("span", { class: "name" }, linked(name, link)), " ", element("bdi", {}, plain(title)),
-        detail ? element("p", {}, plain(detail, 400)) : null),
-      wait && element("p", { class: "wait" }, element("strong", {}, wait.value), " ", wait.label))));
+  return items.length > 0 && element("ul", { class: "items" }, items.map(itemView));
 }
 
 export function itemsCard({ title, items, note }) {
-  return element("section", { class: "card trace" },
-    element("h2", {}, title), itemList(items), note ? element("p", { class: "footnote" }, plain(note, 400)) : null);
+  return element(
+    "section",
+    { class: "card trace" },
+    element("h2", {}, title),
+    itemList(items),
+    note ? element("p", { class: "footnote" }, plain(note, 400)) : null,
+  );
 }

@@ -7,40 +7,73 @@ const TIMEOUT_MS = 60_000;
 const STATES = { up: ["good", "Up"], "not ready": ["bad", "Not ready"], down: ["bad", "Down"] };
 
 function part(name, title, purpose) {
-  return element("div", { class: "part" }, element("strong", {}, title), element("span", { class: "label" }, purpose),
-    name && element("span", { class: "state", "data-component": name }, "Unknown"));
+  return element(
+    "div",
+    { class: "part" },
+    element("strong", {}, title),
+    element("span", { class: "label" }, purpose),
+    name && element("span", { class: "state", "data-component": name }, "Unknown"),
+  );
 }
 
-/** An arrow with figures of the status. In each text, {} stands for the figure. */
+/** Creates an arrow with figures of the status. In each text, {} stands for the figure. */
 function arrow(figures) {
-  return element("div", { class: "arrow" }, Object.entries(figures).map(([name, text]) => {
-    const [before, after] = text.split("{}");
-    return element("span", {}, before, element("strong", { "data-figure": name }, "–"), after);
-  }));
+  return element(
+    "div",
+    { class: "arrow" },
+    Object.entries(figures).map(([name, text]) => {
+      const [prefix, suffix] = text.split("{}");
+      return element("span", {}, prefix, element("strong", { "data-figure": name }, "–"), suffix);
+    }),
+  );
 }
 
 const verdict = element("h2", { class: "state" }, "Checking the data");
 const reason = element("p", { class: "reason" });
 const problems = element("p", { class: "problems" });
 
-export const pipelineCard = element("section", { id: "pipeline", class: "card wide" },
-  verdict, reason,
-  element("div", { class: "drawing" },
+export const pipelineCard = element(
+  "section",
+  { id: "pipeline", class: "card wide" },
+  verdict,
+  reason,
+  element(
+    "div",
+    { class: "drawing" },
     part(null, "Providers", "send webhooks"),
     arrow({ accepted_per_second: "{} events/s", refused: "{} refused" }),
     part("gateway", "Gateway", "checks and answers"),
-    element("div", { class: "branch" }, arrow({ duplicates: "{} duplicates" }), part("redis", "Redis", "spots duplicates")),
+    element(
+      "div",
+      { class: "branch" },
+      arrow({ duplicates: "{} duplicates" }),
+      part("redis", "Redis", "spots duplicates"),
+    ),
     arrow({ accepted: "{} accepted" }),
     part("kafka", "Kafka", "keeps each event"),
     arrow({ lag_records: "lag {} events", checkpoint_age_seconds: "checkpoint {} ago" }),
     part("job", "Flink job", "counts each once"),
     arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected" }),
     part("clickhouse", "ClickHouse", "has the numbers"),
-    element("div", { class: "branch last" }, arrow({ rows: "{} rows", newest_event_age_seconds: "newest {} ago", facts_age_seconds: "metrics {} old" }),
-      part(null, "This page", "reads the views"))),
-  element("p", {}, "Accepted webhooks include duplicates that only the job recognises, so there can be fewer rows. ",
-    "The figures are of all organisations, those of the gateway since its last start. A webhook that never arrived is not seen."),
-  problems);
+    element(
+      "div",
+      { class: "branch last" },
+      arrow({
+        rows: "{} rows",
+        newest_event_age_seconds: "newest {} ago",
+        facts_age_seconds: "metrics {} old",
+      }),
+      part(null, "This page", "reads the views"),
+    ),
+  ),
+  element(
+    "p",
+    {},
+    "Accepted webhooks include duplicates that only the job recognises, so there can be fewer rows. ",
+    "The figures are of all organisations, those of the gateway since its last start. A webhook that never arrived is not seen.",
+  ),
+  problems,
+);
 
 function showState(target, level, text) {
   target.dataset.level = level;
@@ -49,20 +82,27 @@ function showState(target, level, text) {
 
 function show({ completeness, components = {}, problems: outages = [], texts = {} }) {
   const badge = document.getElementById("completeness");
-  const title = completeness.until ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC` : completeness.title;
+  const title = completeness.until
+    ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC`
+    : completeness.title;
   showState(badge, completeness.level, title);
   showState(verdict, completeness.level, title);
   badge.title = completeness.reason.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/g, "$1 $2 UTC");
   setText(reason, badge.title);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {
-    showState(state, ...STATES[components[state.dataset.component]] ?? ["", "Unknown"]);
+    showState(state, ...(STATES[components[state.dataset.component]] ?? ["", "Unknown"]));
   }
-  for (const figure of pipelineCard.querySelectorAll("[data-figure]")) setText(figure, texts[figure.dataset.figure] ?? "–");
+  for (const figure of pipelineCard.querySelectorAll("[data-figure]")) {
+    setText(figure, texts[figure.dataset.figure] ?? "–");
+  }
   setText(problems, outages.join("\n"));
 }
 
 export const watchPipeline = poller(async () => {
-  show(await get("pipeline", {}, TIMEOUT_MS)
-    .catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
+  show(
+    await get("pipeline", {}, TIMEOUT_MS).catch((error) => ({
+      completeness: { level: "bad", title: "No connection", reason: error.message },
+    })),
+  );
   return parameter("page") === "system" ? 1_500 : 5_000;
 });

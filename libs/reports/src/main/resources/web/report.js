@@ -3,18 +3,32 @@ import { sharedTimeUnit } from "./chart.js";
 import { element, pageTitle } from "./dom.js";
 import { panelCard } from "./panel.js";
 
-const { filter, service, created, pages, tables } = JSON.parse(document.getElementById("data").textContent);
+const { filter, service, created, pages, tables } = JSON.parse(
+  document.getElementById("data").textContent,
+);
 const main = document.querySelector("main");
 document.title = `Hookline report · ${filter}`;
-main.append(element("p", { class: "heading" }, `Hookline report, written on ${new Date(created).toUTCString()}`));
+main.append(
+  element(
+    "p",
+    { class: "heading" },
+    `Hookline report, written on ${new Date(created).toUTCString()}`,
+  ),
+);
 for (const [page, panels] of Object.entries(pages)) {
   const timeUnit = sharedTimeUnit(panels.map((panel) => ({ panel, table: tables[panel.name] })));
+  const cards = panels.map((panel) => {
+    const note = service && !panel.parameters.includes("service") && "all services";
+    return panelCard(panel, { table: tables[panel.name], timeUnit, note });
+  });
   main.append(
-    element("div", { class: "heading" }, element("h1", {}, pageTitle(page)), element("p", {}, filter)),
-    element("div", { class: "cards" }, panels.map((panel) => panelCard(panel, {
-      table: tables[panel.name],
-      timeUnit,
-      note: service && !panel.parameters.includes("service") && "all services",
-    }))));
+    element(
+      "div",
+      { class: "heading" },
+      element("h1", {}, pageTitle(page)),
+      element("p", {}, filter),
+    ),
+    element("div", { class: "cards" }, cards),
+  );
 }
 main.ariaBusy = false;

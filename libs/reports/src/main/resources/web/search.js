@@ -4,8 +4,15 @@ import { capitalized, element } from "./dom.js";
 import { itemList, itemsCard, linked, plain } from "./items.js";
 import { link, navigate, parameter } from "./url.js";
 
-const HINT = "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, or words of a title.";
-const LEVELS = { live: "good", "partly live": "warning", merged: "warning", reverted: "bad", "rolled back": "bad" };
+const HINT =
+  "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, or words of a title.";
+const TRUNCATED = "Only the newest results are listed. Add a word to find others.";
+const SINGLE_CHANGE = {
+  live: "is live",
+  "partly live": "is partly live",
+  reverted: "was reverted",
+  "rolled back": "was rolled back",
+};
 const form = document.querySelector("[role=search]");
 const box = form.elements.q;
 
@@ -14,73 +21,134 @@ export async function searchCards(org) {
   const q = parameter("q").trim();
   const message = (text) => element("p", { class: "card wide empty" }, plain(text, 600));
   if (!q) return ["Search", [message(HINT)]];
-  const { issues, changes, deployments, incidents, truncated, message: reason } = await get("search", { org, q, tz: parameter("tz") });
+  const result = await get("search", { org, q, tz: parameter("tz") });
+  const title = `Search: ${plain(q, 60)}`;
+  const cards = resultCards(result, q);
+  if (cards.length === 0) {
+    return [title, [message(result.message ?? `Nothing matches “${q}”. ${HINT}`)]];
+  }
+  cards.forEach((card) => card.classList.add("wide"));
+  const notes = [result.message, result.truncated && TRUNCATED].filter(Boolean);
+  return [
+    title,
+    [...cards, ...notes.map((text) => element("p", { class: "trace-note" }, plain(text, 600)))],
+  ];
+}
+
+function resultCards({ issues, changes, deployments, incidents, tags }, q) {
   // Only the search for its key finds all changes of a ticket.
-  const ticket = changes.length > 0 && issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
-  const own = changes.filter((change) => ticket && change.issue_keys.includes(ticket.key));
+  const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
+  const ticketChanges = changes.filter(
+    (change) => ticket && change.issue_keys.includes(ticket.key),
+  );
+  const otherChanges = changes.filter((change) => !ticketChanges.includes(change));
+  const otherIssues = issues.filter((issue) => ticketChanges.length === 0 || issue !== ticket);
   const section = (title, items) => items.length > 0 && itemsCard({ title, items });
-  const cards = [
-    own.length > 0 && issueCard(ticket, own),
-    section("Changes", changes.filter((change) => !own.includes(change)).map(changeItem)),
-    section("Tickets", issues.filter((issue) => own.length === 0 || issue !== ticket).map((issue) => issueItem(issue, q))),
+  return [
+    ticketChanges.length > 0 && issueCard(ticket, ticketChanges, tags),
+    section("Changes", changeItems(otherChanges, tags)),
+    section(
+      "Tickets",
+      otherIssues.map((issue) => issueItem(issue, q)),
+    ),
     section("Deployments", deployments.map(deploymentItem)),
     section("Incidents", incidents.map(incidentItem)),
   ].filter(Boolean);
-  cards.forEach((card) => card.classList.add("wide"));
-  return [`Search: ${plain(q, 60)}`, cards.length === 0 ? [message(reason ?? `Nothing matches “${q}”. ${HINT}`)] : [
-    ...cards,
-    ...[reason, truncated && "Only the newest results are listed. Add a word to find others."].filter(Boolean)
-      .map((text) => element("p", { class: "trace-note" }, plain(text, 600))),
-  ]];
 }
 
-/** A revert names the ticket too, but it does not deliver it. Nor does a pull request that was closed. */
+/** Says how many changes of a ticket are live. Reverts and closed pull requests do not deliver the ticket. */
 function progress(changes) {
-  const isRevert = ({ key, title, reverted_by }) => changes.some((other) => other.reverted_by === key) || (reverted_by && /^Revert\b/i.test(title));
-  const work = changes.filter((change) => change.state !== "closed" && !isRevert(change));
-  if (work.length === 0) return changes.every(({ state }) => state === "closed") ? "Nothing was merged for it." : "It has only a revert that was reverted.";
-  const count = (name) => work.filter(({ state }) => state === name).length;
-  const [live, partly, all] = [count("live"), count("partly live"), work.length];
-  const share = live < all ? `${live || "None"} of its ${all}` : all === 2 ? "Both of its" : `All of its ${all}`;
-  const only = { live: "is live", "partly live": "is partly live", reverted: "was reverted", "rolled back": "was rolled back" };
-  const answer = all === 1 ? `Its change ${only[work[0].state] ?? "is not live"}.`
-    : `${share} changes ${live > 1 ? "are" : "is"} ${partly ? `fully live, and ${partly} partly` : "live"}.`;
-  return answer + (all < changes.length ? " Reverts and closed pull requests are not counted." : "");
+  const delivering = changes.filter(
+    (change) => change.state !== "closed" && !isRevert(change, changes),
+  );
+  if (delivering.length === 0) {
+    return changes.every(({ state }) => state === "closed")
+      ? "Nothing was merged for it."
+      : "It has only a revert that was reverted.";
+  }
+  const note =
+    delivering.length < changes.length ? " Reverts and closed pull requests are not counted." : "";
+  return liveShare(delivering.map(({ state }) => state)) + note;
 }
 
-function issueCard({ key, title, status, url }, changes) {
-  return element("section", { class: "card trace ticket" },
+function isRevert({ key, title, reverted_by }, changes) {
+  return (
+    changes.some((other) => other.reverted_by === key) || (reverted_by && /^Revert\b/i.test(title))
+  );
+}
+
+function liveShare(states) {
+  if (states.length === 1) return `Its change ${SINGLE_CHANGE[states[0]] ?? "is not live"}.`;
+  const live = states.filter((state) => state === "live").length;
+  const partly = states.filter((state) => state === "partly live").length;
+  const all = states.length === 2 ? "Both of its" : `All of its ${states.length}`;
+  const subject = live < states.length ? `${live || "None"} of its ${states.length}` : all;
+  const predicate = partly ? `fully live, and ${partly} partly` : "live";
+  return `${subject} changes ${live > 1 ? "are" : "is"} ${predicate}.`;
+}
+
+function issueCard({ key, title, status, url }, changes, tags) {
+  return element(
+    "section",
+    { class: "card trace ticket" },
     element("h2", {}, linked(key, url), ": ", element("bdi", {}, plain(title))),
-    element("p", { class: "answer" }, `${progress(changes)} The ticket's status is ${plain(status)}.`),
-    itemList(changes.map(changeItem)));
+    element(
+      "p",
+      { class: "answer" },
+      `${progress(changes)} The ticket's status is ${plain(status)}.`,
+    ),
+    itemList(changeItems(changes, tags)),
+  );
 }
 
-function changeItem({ key, name, title, state, summary, longest_wait: wait }) {
-  return {
-    name, title, link: `change:${key}`, detail: capitalized(summary),
-    status: { text: state === "merged" ? "Not live yet" : capitalized(state), level: LEVELS[state] },
-    wait: wait && { value: duration(wait.seconds) + (wait.ongoing ? " so far" : ""), label: `longest wait, ${wait.label}` },
-  };
+/** The API's `tags` has the text and the level of each state. */
+function changeItems(changes, tags) {
+  return changes.map(({ key, name, title, state, summary, longest_wait: wait }) => ({
+    name,
+    title,
+    link: `change:${key}`,
+    detail: capitalized(summary),
+    status: tags[state],
+    wait: wait && waitText(wait),
+  }));
+}
+
+function waitText({ seconds, ongoing, label }) {
+  return { value: duration(seconds) + (ongoing ? " so far" : ""), label: `longest wait, ${label}` };
 }
 
 /** A ticket that was found by its title leads to the search for its key, which lists its changes. */
 function issueItem({ key, title, status, url, created_at }, q) {
   const target = key.toLowerCase() === q.toLowerCase() ? url : `issue:${key}`;
-  return { name: key, title, link: target, status: { text: capitalized(status) }, detail: `Created ${time(created_at)}` };
+  return {
+    name: key,
+    title,
+    link: target,
+    status: { text: capitalized(status) },
+    detail: `Created ${time(created_at)}`,
+  };
 }
 
 function deploymentItem({ key, service, environment, sha, state, at, failed }) {
-  const level = failed || ["failure", "error"].includes(state) ? "bad" : state === "success" && "good";
+  const level =
+    failed || ["failure", "error"].includes(state) ? "bad" : state === "success" && "good";
   return {
-    name: service, title: `to ${environment}`, link: `deployment:${key}`,
-    status: { text: failed ? "Failed" : capitalized(state ?? "unknown").replaceAll("_", " "), level },
+    name: service,
+    title: `to ${environment}`,
+    link: `deployment:${key}`,
+    status: {
+      text: failed ? "Failed" : capitalized(state ?? "unknown").replaceAll("_", " "),
+      level,
+    },
     detail: time(at) + (sha ? `, commit ${sha.slice(0, 7)}` : ""),
   };
 }
 
 function incidentItem({ key, name, title, service, opened_at, resolved_at }) {
   return {
-    name: /[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{16}/i.test(name) ? "Incident" : name, title, link: `incident:${key}`,
+    name: /[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{16}/i.test(name) ? "Incident" : name,
+    title,
+    link: `incident:${key}`,
     status: resolved_at ? { text: "Resolved" } : { text: "Open", level: "bad" },
     detail: `Opened ${time(opened_at)}${service ? ` in ${service}` : ""}`,
   };
@@ -97,9 +165,14 @@ function time(iso) {
 
 /** Formats seconds as the API does, such as "2 d 3 h". */
 function duration(seconds) {
-  const units = [[86_400, "d"], [3_600, "h"], [60, "min"], [1, "s"]];
+  const units = [
+    [86_400, "d"],
+    [3_600, "h"],
+    [60, "min"],
+    [1, "s"],
+  ];
   const i = units.findIndex(([size]) => seconds >= size || size === 1);
-  const rest = i < 2 && Math.floor(seconds % units[i][0] / units[i + 1][0]);
+  const rest = i < 2 && Math.floor((seconds % units[i][0]) / units[i + 1][0]);
   return `${Math.floor(seconds / units[i][0])} ${units[i][1]}${rest ? ` ${rest} ${units[i + 1][1]}` : ""}`;
 }
 

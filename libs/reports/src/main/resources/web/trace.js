@@ -24,39 +24,63 @@ export async function showTracePage(page, content, org, isOutdated) {
   cards.forEach((card) => created.set(card, card.cloneNode(true)));
   const shown = [...content.children];
   if (shown.length !== cards.length) content.replaceChildren(...cards);
-  else cards.forEach((card, i) => created.get(shown[i])?.isEqualNode(card) || replace(shown[i], card));
+  else cards.forEach((card, i) => update(shown[i], card));
   return title;
+}
+
+function update(shownCard, card) {
+  if (!created.get(shownCard)?.isEqualNode(card)) replace(shownCard, card);
 }
 
 async function objectCards(page, org) {
   const object = await get(page, { org, ...parameters("id", "tz") });
   const lists = object.sections.map(itemsCard);
   const left = page === "change" ? 0 : 1; // the list of changes needs the wide column
-  return [plain(object.name), [
-    summaryCard(object),
-    timelineCard(object.timeline),
-    element("div", { class: "trace-columns" },
-      element("div", {}, lists.slice(0, left), stepsCard(object.timeline)),
-      element("div", {}, propertiesCard(object.properties), lists.slice(left))),
-  ].filter(Boolean)];
+  return [
+    plain(object.name),
+    [
+      summaryCard(object),
+      timelineCard(object.timeline),
+      element(
+        "div",
+        { class: "trace-columns" },
+        element("div", {}, lists.slice(0, left), stepsCard(object.timeline)),
+        element("div", {}, propertiesCard(object.properties), lists.slice(left)),
+      ),
+    ].filter(Boolean),
+  ];
 }
 
 function summaryCard({ name, title, status, answer, url, entity }) {
-  return element("section", { id: "trace-summary", class: "card wide trace", "data-state": status.level },
-    element("div", { class: "title" },
+  return element(
+    "section",
+    { id: "trace-summary", class: "card wide trace", "data-state": status.level },
+    element(
+      "div",
+      { class: "title" },
       statusTag(status),
       element("h2", {}, element("bdi", {}, plain(title || name))),
-      element("div", { class: "actions" },
+      element(
+        "div",
+        { class: "actions" },
         entity !== "" && element("a", { href: link({ entity, object: plain(name) }) }, "Events"),
-        URL.canParse(url) && linked(new URL(url).host, url))),
-    element("p", { class: "answer" }, plain(answer, 600)));
+        URL.canParse(url) && linked(new URL(url).host, url),
+      ),
+    ),
+    element("p", { class: "answer" }, plain(answer, 600)),
+  );
 }
 
 function propertiesCard(properties) {
-  return element("section", { id: "trace-properties", class: "card trace" },
+  return element(
+    "section",
+    { id: "trace-properties", class: "card trace" },
     element("h2", {}, "Details"),
-    element("dl", {}, properties.filter(({ values }) => values.length > 0).flatMap(({ label, values }) => [
-      element("dt", {}, label),
-      element("dd", {}, values.flatMap((value, i) => [i > 0 && ", ", linked(value.text, value.link)])),
-    ])));
+    element("dl", {}, properties.flatMap(propertyViews)),
+  );
+}
+
+function propertyViews({ label, values }) {
+  const links = values.flatMap((value, i) => [i > 0 && ", ", linked(value.text, value.link)]);
+  return values.length > 0 ? [element("dt", {}, label), element("dd", {}, links)] : [];
 }

@@ -2,7 +2,12 @@
 
 const FILTERS = ["org", "team", "repo", "service", "from", "to", "period", "tz"];
 /** The pages about one object, and the parameter that selects it. */
-const SUBJECTS = new Map([["change", "id"], ["deployment", "id"], ["incident", "id"], ["search", "q"]]);
+const SUBJECTS = new Map([
+  ["change", "id"],
+  ["deployment", "id"],
+  ["incident", "id"],
+  ["search", "q"],
+]);
 
 export function parameter(name) {
   return new URLSearchParams(location.search).get(name) ?? "";
@@ -24,7 +29,8 @@ export function query(values) {
 /** Builds a link with the current page and filters plus the changes. It closes the details dialog. */
 export function link(changes) {
   const page = changes?.page ?? parameter("page");
-  const subject = page === parameter("page") && SUBJECTS.has(page) ? parameters(SUBJECTS.get(page)) : {};
+  const subject =
+    page === parameter("page") && SUBJECTS.has(page) ? parameters(SUBJECTS.get(page)) : {};
   return query({ page, ...filters(), ...subject, ...changes });
 }
 

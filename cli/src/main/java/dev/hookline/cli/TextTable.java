@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes a table for a terminal. */
+/** Formats a table for a terminal. */
 public final class TextTable {
   private static final int MAX_CELL_LENGTH = 60;
 
@@ -20,7 +20,7 @@ public final class TextTable {
         Stream.generate(StringBuilder::new).limit(table.rows().size() + 1L).toList();
     for (int i = 0; i < table.columns().size(); i++) {
       ResultTable.Column column = table.columns().get(i);
-      if (isLeftOut(table, i)) {
+      if (isHidden(table, i)) {
         continue;
       }
       List<String> texts = new ArrayList<>(List.of(column.label()));
@@ -44,8 +44,8 @@ public final class TextTable {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Links are for the web page. A trend beside each metric would not fit a line. */
-  private static boolean isLeftOut(ResultTable table, int column) {
+  /** Hides links, empty bands, and trends of metrics in a row, which would not fit a line. */
+  private static boolean isHidden(ResultTable table, int column) {
     String name = table.columns().get(column).name();
     return name.matches("link|.*_(link|trend)")
         || (name.equals("band")

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists the candidates for a metric, such as all pull requests, and marks those that count. Each
- * explanation is one SQL file in {@code /explanations}.
+ * Lists the candidates for a metric, such as all pull requests, and marks the candidates that
+ * count. Each explanation is one SQL file in {@code /explanations}.
  *
  * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link, url
  * and entity_id (as in v_events). Its parameters are those of a {@link Panel}, without period and
@@ -70,26 +70,25 @@ public record Explanation(
    * reasons: a map from each exclusion reason to its number of candidates.
    */
   public String totalSql() {
-    return "SELECT "
-        + total.sql
-        + " AS total, quantileExactInclusiveIf(0.8)(value, counted) AS p80,"
-        + " quantileExactInclusiveIf(0.9)(value, counted) AS p90, countIf(counted) AS counted_rows,"
-        + " sumMap(map(why_not, toUInt64(NOT counted))) AS reasons FROM (\n"
-        + sql
-        + ")";
+    return """
+        SELECT %s AS total,
+            quantileExactInclusiveIf(0.8)(value, counted) AS p80,
+            quantileExactInclusiveIf(0.9)(value, counted) AS p90,
+            countIf(counted) AS counted_rows,
+            sumMap(map(why_not, toUInt64(NOT counted))) AS reasons
+        FROM (%s)"""
+        .formatted(total.sql, sql);
   }
 
   /**
-   * Selects the candidates: counted ones first, then by descending value.
-   *
-   * @param limit max number of rows, for counted and for excluded candidates each
+   * Selects the candidates: counted ones first, then by descending value. The parameter {@code
+   * limit} is the maximum number of counted rows, and of excluded rows.
    */
-  public String candidatesSql(int limit) {
-    return "SELECT * FROM (\n"
-        + sql
-        + ") ORDER BY counted DESC, value DESC, at DESC, entity_id LIMIT "
-        + limit
-        + " BY counted";
+  public String candidatesSql() {
+    return """
+        SELECT * FROM (%s)
+        ORDER BY counted DESC, value DESC, at DESC, entity_id LIMIT {limit:UInt32} BY counted"""
+        .formatted(sql);
   }
 
   /** Returns the names of the parameters that the query uses. */

@@ -11,24 +11,26 @@ import java.util.regex.Pattern;
  * A chart or table: one SQL file in {@code /panels}. {@code hookline panel} prints it, and the web
  * page shows it.
  *
- * <p>A line, bar or stacked chart has its horizontal axis in the first column, and a series in each
- * of the others. {@link ColumnUnit#ofColumn} derives a column's unit from its name. The web page
- * hides columns that end with login or payload, unless people are visible.
+ * <p>The columns follow these conventions:
  *
- * <p>A column {@code X_link}, or {@code link} for the first column, names an object, such as {@code
- * change:KEY} or {@code service:NAME}. A column {@code url} is the row's page at its provider. A
- * list with a LIMIT has its full length in {@code all_rows}.
- *
- * <p>The console turns a value panel into one row for each metric; its class Headlines describes
- * the columns. The panels dora, services and teams have classes of their own.
+ * <ul>
+ *   <li>A line, bar or stacked chart has its horizontal axis first, and then a column for each
+ *       series.
+ *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
+ *   <li>Columns that end with login or payload are hidden, unless people are visible.
+ *   <li>{@code X_link} links the column X to an object, such as {@code change:KEY}. {@code link}
+ *       does so for the first column. {@code url} is the row's address at its provider.
+ *   <li>A list with a LIMIT has its full length in {@code all_rows}.
+ *   <li>The class Headlines of libs/reports describes the columns of a value panel.
+ * </ul>
  *
  * @param name unique, as in the file name, such as {@code lead-time}
- * @param page the directory, such as {@code delivery}
- * @param order position among all panels, ascending; a page stands where its first panel does. A
- *     panel without this header comes last on its page
+ * @param page the tab of the web page, as in the directory name, such as {@code delivery}
+ * @param order position among all panels, ascending; the first panel of a page also orders the
+ *     page. A panel without this header comes last on its page
  * @param title display name
  * @param chart the visualization
- * @param unit what the vertical axis counts, such as deployments; tables and values have none
+ * @param unit what the vertical axis counts, such as deployments; empty for tables and values
  * @param about a description of one or two sentences
  * @param explains name of the {@link Explanation} for this panel's metric
  * @param sql one SELECT with the parameters org, repo_id, team, service, from, to, period and tz; 0

@@ -56,7 +56,7 @@ final class AccessCheck {
     return people;
   }
 
-  /** The other end of the connection. Anyone could write a header such as X-Forwarded-For. */
+  /** Returns the connection's remote address. Ignores X-Forwarded-For, which anyone can forge. */
   private static InetAddress peer(Context request) {
     try {
       return InetAddress.getByName(request.req().getRemoteAddr());

@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The API's answers of the last five seconds. Failures are not kept. */
+/** Caches the API's responses for five seconds. Failures are not cached. */
 final class AnswerCache {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int BYTES = 8 << 20;
-  private static final Duration TIME = Duration.ofSeconds(5);
+  private static final int MAX_BYTES = 8 << 20;
+  private static final Duration TIME_TO_LIVE = Duration.ofSeconds(5);
 
   private final Cache<Key, byte[]> answers;
 
@@ -25,15 +25,15 @@ final class AnswerCache {
     answers =
         Caffeine.newBuilder()
             .ticker(nanoTime::getAsLong)
-            .expireAfterWrite(TIME)
-            .maximumWeight(BYTES)
+            .expireAfterWrite(TIME_TO_LIVE)
+            .maximumWeight(MAX_BYTES)
             .weigher((Key key, byte[] json) -> key.toString().length() + json.length)
             .build();
   }
 
   /**
-   * Returns an endpoint's answer as JSON, or throws what the endpoint throws. An answer that shows
-   * people is kept apart.
+   * Returns an endpoint's answer as JSON, or throws what the endpoint throws. Answers with and
+   * without people have separate entries.
    */
   byte[] get(
       String name,

@@ -1,5 +1,6 @@
 package dev.hookline.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.KnownNames;
@@ -11,6 +12,7 @@ import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.Setup;
+import dev.hookline.reports.trace.ChangeState;
 import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.Panel;
@@ -23,8 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The API's answers about numbers. Each takes the parameters of the request's address. */
+/** The API's endpoints that read ClickHouse. Each takes the request's query parameters. */
 final class PanelApi {
   private static final int MAX_CANDIDATES = 200;
 
@@ -41,8 +45,9 @@ final class PanelApi {
   /**
    * What the filters offer.
    *
-   * @param org the given organisation, or else the first one with events, or else the first one
-   * @param orgs those with events, and those that the gateway is configured for
+   * @param org the requested organisation; by default the first with events, or else the first
+   *     configured
+   * @param orgs the organisations that have events or are configured in the gateway
    */
   record Choices(
       String org,
@@ -54,6 +59,10 @@ final class PanelApi {
 
   /** A panel's rows, and the filter in words. */
   record PanelAnswer(String filter, ResultTable table) {}
+
+  /** A search result, and the tag that the page shows for each state of a change. */
+  record SearchAnswer(
+      @JsonUnwrapped SearchResult result, Map<ChangeState, TracePage.Status> tags) {}
 
   Choices choices(Map<String, String> parameters, Set<String> configured) {
     Set<String> withEvents = names.organisations();
@@ -89,11 +98,14 @@ final class PanelApi {
         MAX_CANDIDATES);
   }
 
-  SearchResult search(Map<String, String> parameters) {
+  SearchAnswer search(Map<String, String> parameters) {
     Instant now = Instant.now();
     PanelFilter filter = PanelFilter.parse(parameters, names, now);
-    return Search.find(
-        names.clickhouse(), filter.org(), parameters.getOrDefault("q", ""), filter.zone(), now);
+    String text = parameters.getOrDefault("q", "");
+    return new SearchAnswer(
+        Search.find(names.clickhouse(), filter.org(), text, filter.zone(), now),
+        Stream.of(ChangeState.values())
+            .collect(Collectors.toMap(state -> state, ChangeState::tag)));
   }
 
   ResultTable events(Map<String, String> parameters) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks the console's single password. It logs failures, and throttles their address. */
 final class PasswordCheck {
 
-  /** An address's failures are forgotten this long after its last one. */
+  /** An address's failures are forgotten this long after its last failure. */
   static final Duration LOCKOUT = Duration.ofMinutes(1);
 
   private static final int MAX_FAILURES = 10;
@@ -45,35 +45,36 @@ final class PasswordCheck {
   }
 
   /**
-   * Returns if the header has the password. Synchronized, so that parallel guesses all count.
+   * Throws unless the header contains the password. Synchronized, so that parallel attempts all
+   * count.
    *
-   * @throws UnauthorizedResponse if it has none or a wrong one
-   * @throws TooManyRequestsResponse while the address is locked out, also for the right password
+   * @throws UnauthorizedResponse if the password is missing or wrong
+   * @throws TooManyRequestsResponse while the address is locked out, even for the right password
    */
   synchronized void check(InetAddress peer, @Nullable String authorization) {
-    // A browser's first request has no header. That is no guess.
+    // A browser's first request has no header. That does not count as a failed attempt.
     if (authorization != null) {
       byte[] address = peer.getAddress();
       String key = HexFormat.of().formatHex(address, 0, Math.min(address.length, MAX_PREFIX_BYTES));
-      int before = Objects.requireNonNullElse(failures.getIfPresent(key), 0);
-      if (before >= MAX_FAILURES) {
+      int failureCount = Objects.requireNonNullElse(failures.getIfPresent(key), 0);
+      if (failureCount >= MAX_FAILURES) {
         throw new TooManyRequestsResponse(
             "Too many wrong passwords came from your address. Try again in a minute.");
       }
-      if (MessageDigest.isEqual(given(authorization).getBytes(UTF_8), password.bytes())) {
+      if (MessageDigest.isEqual(extractPassword(authorization).getBytes(UTF_8), password.bytes())) {
         return;
       }
-      failures.put(key, before + 1);
+      failures.put(key, failureCount + 1);
       log.accept(
           "authentication failed for %s: wrong password, attempt %d of %d"
-              .formatted(peer.getHostAddress(), before + 1, MAX_FAILURES));
+              .formatted(peer.getHostAddress(), failureCount + 1, MAX_FAILURES));
     }
     throw new UnauthorizedResponse(
         "Give the console's password, with any user name or as a bearer token.");
   }
 
-  /** The password in the header; empty if it has none that can be read. */
-  private static String given(String authorization) {
+  /** Returns the password in the header, or an empty string if the header is malformed. */
+  private static String extractPassword(String authorization) {
     String[] header = authorization.split(" ", 2);
     if (header.length < 2) {
       return "";

@@ -20,7 +20,7 @@ final class ProxySignOn {
     proxies.addAll(config.proxies());
   }
 
-  /** Returns what the user may see; empty if the peer is no proxy, or names no user. */
+  /** Returns what the user may see; empty if the peer is not a trusted proxy, or names no user. */
   Optional<PeopleVisibility> check(InetAddress peer, Context request) {
     if (!proxies.test(peer) || header(request, config.userHeader()).isBlank()) {
       return Optional.empty();
@@ -31,7 +31,9 @@ final class ProxySignOn {
     return Optional.of(isMember ? PeopleVisibility.VISIBLE : PeopleVisibility.HIDDEN);
   }
 
-  /** Of two headers, one may be the client's own. */
+  /**
+   * Returns a header's value. Rejects a repeated header, because the client may have forged one.
+   */
   private static String header(Context request, String name) {
     List<String> values = Collections.list(request.req().getHeaders(name));
     if (values.size() > 1) {

@@ -21,7 +21,9 @@ public record SignOnConfig(
     @Setting("X-Forwarded-Groups") String groupsHeader,
     Optional<String> peopleGroup) {
 
-  /** No host name, so that DNS does not decide who is trusted. No /0, which trusts everyone. */
+  /**
+   * Excludes host names, so that DNS does not decide who is trusted, and /0, which trusts everyone.
+   */
   private static final Pattern RANGE =
       Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}*:[\\p{XDigit}:]+)(/[1-9]\\d{0,2})?");
 

@@ -16,9 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves the status to the page. It reads it at most once a second, and adds rates. Thread-safe.
- */
+/** Reads the status at most once a second, and adds rates for the page. Thread-safe. */
 final class StatusApi {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(1);
@@ -28,11 +26,11 @@ final class StatusApi {
 
   private final StatusReader reader;
   private final Optional<WorkerProbe> worker;
-  private @Nullable Status last;
+  private @Nullable Status lastStatus;
   private long lastNanos;
 
   StatusApi(ConsoleConfig config) {
-    // A client of its own, so that slow panels do not make ClickHouse look down.
+    // The reader has its own client, so that slow panels do not make ClickHouse look down.
     reader =
         new StatusReader(
             Optional.empty(),
@@ -45,24 +43,24 @@ final class StatusApi {
   }
 
   synchronized Status status() {
-    if (last == null || System.nanoTime() - lastNanos > MAX_AGE.toNanos()) {
+    if (lastStatus == null || System.nanoTime() - lastNanos > MAX_AGE.toNanos()) {
       Status status = reader.read();
       long now = System.nanoTime();
-      if (last != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
+      if (lastStatus != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
         addRate(status, "accepted", (now - lastNanos) / 1e9);
         addRate(status, "rows", (now - lastNanos) / 1e9);
       }
-      last = status;
+      lastStatus = status;
       lastNanos = now;
     }
-    return last;
+    return lastStatus;
   }
 
   private void addRate(Status status, String counter, double seconds) {
-    Double before = last.figures().get(counter);
-    Double after = status.figures().get(counter);
-    if (before != null && after != null && after >= before) {
-      status.figures().put(counter + "_per_second", (after - before) / seconds);
+    Double previous = lastStatus.figures().get(counter);
+    Double current = status.figures().get(counter);
+    if (previous != null && current != null && current >= previous) {
+      status.figures().put(counter + "_per_second", (current - previous) / seconds);
     }
   }
 
@@ -106,7 +104,9 @@ final class StatusApi {
             Map.of("problem", "No worker is configured. Set “worker” in the console's settings."));
   }
 
-  /** A rule may select any column, and its error or a receiver's response may quote one. */
+  /**
+   * Removes texts that may name people: an alert rule may select any column, and errors quote it.
+   */
   private static JsonNode withoutTexts(JsonNode alerts) {
     for (JsonNode message : alerts.path("messages")) {
       ((ObjectNode) message)

@@ -29,13 +29,15 @@ final class SuggestionsApi implements AutoCloseable {
   private static final Duration MIN_LIFETIME = Duration.ofSeconds(30);
   private static final int MAX_ANSWERS = 32;
 
-  /** An answer lasts this many times as long as it took, so an open page keeps no core busy. */
+  /**
+   * An answer is cached for this multiple of its compute time, to limit the load of an open page.
+   */
   private static final int LIFETIME_FACTOR = 10;
 
   /**
    * The body of {@code /api/suggestions}.
    *
-   * @param filter the organisation and the time, in words
+   * @param filter the organisation and the range, in words
    * @param suggestions null until they are computed, and after a failure
    * @param problem empty unless the computation failed
    */
@@ -55,17 +57,20 @@ final class SuggestionsApi implements AutoCloseable {
     suggester = new Suggester(analyst);
   }
 
-  /** Returns the last answer for the applied catalog, and starts a new one if it is stale. */
-  Answer get(Map<String, String> given) {
-    Map<String, String> parameters = new HashMap<>(given);
+  /**
+   * Returns the last answer for the applied catalog, and starts a computation if that answer is
+   * stale.
+   */
+  Answer get(Map<String, String> requested) {
+    Map<String, String> parameters = new HashMap<>(requested);
     parameters.keySet().retainAll(Set.of("org", "from", "to", "tz"));
-    Map<String, String> anyLength = new HashMap<>(parameters);
-    anyLength.put("period", "year");
+    Map<String, String> yearly = new HashMap<>(parameters);
+    yearly.put("period", "year");
     PanelFilter filter =
-        PanelFilter.parse(anyLength, new KnownNames(suggester.clickhouse()), Instant.now());
+        PanelFilter.parse(yearly, new KnownNames(suggester.clickhouse()), Instant.now());
     Key key = new Key(parameters, suggester.catalog(filter.org()));
-    Computed last = answers.getIfPresent(key);
-    if ((last == null || last.staleAt.isBefore(Instant.now())) && slot.tryAcquire()) {
+    Computed cached = answers.getIfPresent(key);
+    if ((cached == null || cached.staleAt.isBefore(Instant.now())) && slot.tryAcquire()) {
       thread.execute(
           () -> {
             try {
@@ -75,7 +80,7 @@ final class SuggestionsApi implements AutoCloseable {
             }
           });
     }
-    return last == null ? new Answer(filter.toString(), null, "") : last.answer;
+    return cached == null ? new Answer(filter.toString(), null, "") : cached.answer;
   }
 
   private Computed compute(PanelFilter filter) {

@@ -1,14 +1,12 @@
 package dev.hookline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
 import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.npm.NpmPackage;
-import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
@@ -21,7 +19,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 
 /** A real Chromium, and two consoles on one database: one shows people, the other hides them. */
 final class ConsoleBrowser implements AutoCloseable {
@@ -48,18 +45,16 @@ final class ConsoleBrowser implements AutoCloseable {
   private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
   private final List<ConsoleServer> consoles = new ArrayList<>();
   private final Map<PeopleVisibility, Integer> ports = new EnumMap<>(PeopleVisibility.class);
-  private final EmbeddedClickHouse server;
-  private final String database;
+  private final MigratedDatabase database;
+  private final Path directory;
   private final StubServer stub;
   private final Browser browser;
 
   /** Skips the test class if there is no Chromium. The database may be filled later. */
-  ConsoleBrowser(EmbeddedClickHouse server, String database, Path directory) throws IOException {
-    Optional<Path> chromium = Executables.find("chromium");
-    assumeTrue(chromium.isPresent(), "chromium is not on the PATH; install Debian's package");
-    this.server = server;
+  ConsoleBrowser(MigratedDatabase database, Path directory) throws IOException {
     this.database = database;
-    browser = new Browser(chromium.get(), Files.createDirectory(directory.resolve("chromium")));
+    this.directory = directory;
+    browser = new Browser();
     browser.emulate(1360, "light");
     stub =
         new StubServer()
@@ -73,7 +68,7 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   ClickHouseClient analyst() {
-    return config(server.httpUrl(), PeopleVisibility.VISIBLE).clickhouse().analyst();
+    return database.analyst();
   }
 
   /** The fixed end of every page's time, so that a page and a test query the same range. */
@@ -87,8 +82,18 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   void open(String query, PeopleVisibility people) {
-    int port = ports.computeIfAbsent(people, unused -> startConsole(server.httpUrl(), people));
+    int port =
+        ports.computeIfAbsent(people, unused -> startConsole(database.url().toString(), people));
     browser.open("http://127.0.0.1:" + port + "/?" + query + "&to=" + to);
+  }
+
+  /** Opens a page without data, to which a test adds cards. Reuses that page if it is open. */
+  void openEmptyPage() {
+    if (browser.evaluate("location.search.startsWith('?org=nobody&')").asBoolean()) {
+      browser.evaluate("document.querySelectorAll('#page ~ *').forEach(card => card.remove())");
+    } else {
+      open("org=nobody");
+    }
   }
 
   /** Starts another console, and returns its port. */
@@ -98,23 +103,57 @@ final class ConsoleBrowser implements AutoCloseable {
     return console.start();
   }
 
-  /** Asserts that the open page fits and passes axe-core: on a dark phone and a light desktop. */
+  /**
+   * Clicks an element, and returns the content of the file with the given name that it downloads.
+   */
+  String download(String selector, String name) throws IOException {
+    return browser.download(
+        selector, Files.createTempDirectory(directory, "download").resolve(name));
+  }
+
+  /** Asserts that the open page fits a desktop and a phone. */
+  void assertFits() {
+    try {
+      resize(380, "light");
+    } finally {
+      resize(1360, "light");
+    }
+  }
+
+  /** Asserts that the open page fits both widths, and passes axe-core on a dark phone. */
   void assertAccessible() throws IOException {
     browser.awaitTrue("!document.querySelector('[aria-busy=true]')");
-    browser.evaluate(Files.readString(AXE.fetch().resolve("axe.min.js")) + ";0");
     try {
-      for (int width : List.of(380, 1360)) {
-        browser.emulate(width, width == 380 ? "dark" : "light");
-        browser.awaitTrue("document.documentElement.scrollWidth <= " + width);
-        assertThat(
-                browser.strings(
-                    "axe.run().then(r => r.violations.map(v => v.help + ': ' + v.nodes[0].html))"))
-            .as("%s at %d px", browser.evaluate("location.search"), width)
-            .isEmpty();
-      }
+      resize(380, "dark");
+      assertNoViolations();
     } finally {
-      browser.emulate(1360, "light");
+      resize(1360, "light");
     }
+  }
+
+  /** Also runs axe-core on a light desktop. The pages that use it have all colours between them. */
+  void assertAccessibleInBothThemes() throws IOException {
+    assertAccessible();
+    assertNoViolations();
+  }
+
+  private void resize(int width, String theme) {
+    browser.emulate(width, theme);
+    browser.awaitTrue("document.documentElement.scrollWidth <= " + width);
+  }
+
+  private void assertNoViolations() throws IOException {
+    if (!browser.evaluate("'axe' in window").asBoolean()) {
+      browser.evaluate(Files.readString(AXE.fetch().resolve("axe.min.js")) + ";0");
+    }
+    String violations =
+        """
+        axe.run({ resultTypes: ["violations"], preload: false })
+          .then(result => result.violations.map(v => v.help + ": " + v.nodes[0].html))
+        """;
+    assertThat(browser.strings(violations))
+        .as(() -> browser.evaluate("location.search + ' at ' + innerWidth").asText())
+        .isEmpty();
   }
 
   /** One stub has the gateway's settings and the worker's alerts. No job listens. */
@@ -137,9 +176,9 @@ final class ConsoleBrowser implements AutoCloseable {
                 "url",
                 clickHouseUrl,
                 "database",
-                database,
+                database.name(),
                 "analystPassword",
-                server.analystPassword(),
+                database.server().analystPassword(),
                 "queryTimeout",
                 "1min")));
   }

@@ -4,19 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.URI;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -31,38 +27,29 @@ class ConsoleServerIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "console";
   private static final String LOCAL = "Host: localhost:8083";
   private static final String EVENTS = "/api/events?org=acme&entity=issue:1";
   private static final String PAYLOAD = "/api/payload?org=acme&source=github&event=e1";
   private static final String REJECTS = "/api/panel?org=acme&name=rejected-events";
+
+  private static MigratedDatabase database;
 
   private ConsoleServer console;
   private int port;
 
   @BeforeAll
   static void insertEvents() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    new Migrator(
-            MigrationSettings.of(
-                    URI.create(server.httpUrl()),
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    try (Client writer = writer()) {
-      writer.queryAll(
-          """
+    database = MigratedDatabase.empty(STACK.clickHouse());
+    insert(
+        """
           INSERT INTO normalized_events (org, source, event_type, event_id, entity_id, actor_login, payload)
           SELECT 'acme', 'github', 'issues', 'e1', 'issue:1', 'octocat', '{"login":"octocat"}'
           """);
-      writer.queryAll(
-          """
+    insert(
+        """
           INSERT INTO rejected_events (org, reason, detail, received_at)
           SELECT 'acme', 'malformed_body', 'unknown token octocat', now() - 60
           """);
-    }
   }
 
   @AfterEach
@@ -86,28 +73,6 @@ class ConsoleServerIT {
           .startsWith("200")
           .contains("octocat", "application/json", "nosniff");
     }
-  }
-
-  @Test
-  void theFilterNamesARepositoryOnceWhateverItsClonesAndFormerNames() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    ClickHouseClient client =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            server.writerPassword(),
-            DATABASE);
-    client.text(
-        """
-        INSERT INTO repositories (org, source, repo_id, name, version)
-        SELECT 'acme', * FROM values(('github', 1, 'acme/Shop', 1), ('github', 1, 'acme/store', 2),
-            ('git', 90, 'acme/shop', 3), ('git', 91, 'acme/store', 4),
-            ('git', 92, 'acme/lib', 5), ('git', 93, 'acme/lib', 6))
-        """,
-        "TSV");
-
-    assertThat(new KnownNames(client).repositories("acme"))
-        .isEqualTo(Map.of("acme/store", 1L, "acme/lib", 92L));
   }
 
   @Test
@@ -185,7 +150,11 @@ class ConsoleServerIT {
     ClickHouseClient client = client();
     for (String text :
         List.of("", "' OR 1 --", "\\N", "a\\", "a\tb\nc\r", "{x:String}&query=1+%20", "é😀\0")) {
-      assertThat(client.query("SELECT {x:String} AS x", Map.of("x", text)).at("/data/0/x").asText())
+      assertThat(
+              client
+                  .query(Sql.of("SELECT {x:String} AS x").bind("x", text))
+                  .at("/data/0/x")
+                  .asText())
           .isEqualTo(text);
     }
   }
@@ -196,13 +165,13 @@ class ConsoleServerIT {
     JsonNode row =
         client
             .query(
-                "SELECT getSetting('max_execution_time') AS seconds WHERE 1 IN (SELECT number FROM numbers(20000))",
-                Map.of())
+                Sql.of(
+                    "SELECT getSetting('max_execution_time') AS seconds WHERE 1 IN (SELECT number FROM numbers(20000))"))
             .at("/data/0");
     assertThat(row.path("seconds").asInt()).isEqualTo(60);
-    assertThatThrownBy(() -> client.query("SELECT 1 FROM numbers(10001)", Map.of()))
+    assertThatThrownBy(() -> client.query(Sql.of("SELECT 1 FROM numbers(10001)")))
         .hasMessageContaining("TOO_MANY_ROWS");
-    assertThatThrownBy(() -> client.query("SELECT repeat('x', 1000) FROM numbers(5000)", Map.of()))
+    assertThatThrownBy(() -> client.query(Sql.of("SELECT repeat('x', 1000) FROM numbers(5000)")))
         .hasMessageContaining("over 4 MiB");
   }
 
@@ -215,25 +184,17 @@ class ConsoleServerIT {
   }
 
   private String metricsAfterAudit(String values) throws IOException {
-    try (Client writer = writer()) {
-      writer.queryAll(
-          "INSERT INTO audits (audited_at, since, ok, settled, accepted) SELECT "
-              + values
-              + ", true, 1");
-    }
+    insert(
+        "INSERT INTO audits (audited_at, since, ok, settled, accepted) SELECT "
+            + values
+            + ", true, 1");
     stop(); // for an empty cache
     start(Map.of());
     return get("/metrics", LOCAL);
   }
 
-  private static Client writer() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    return new Client.Builder()
-        .addEndpoint(server.httpUrl())
-        .setUsername(EmbeddedClickHouse.WRITER)
-        .setPassword(server.writerPassword())
-        .setDefaultDatabase(DATABASE)
-        .build();
+  private static void insert(String statement) {
+    database.writer().execute(Sql.of(statement));
   }
 
   private static ClickHouseClient client() {
@@ -256,7 +217,7 @@ class ConsoleServerIT {
             "url",
             STACK.clickHouse().httpUrl(),
             "database",
-            DATABASE,
+            database.name(),
             "analystPassword",
             STACK.clickHouse().analystPassword(),
             "queryTimeout",

@@ -7,6 +7,7 @@ import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** The filters. Runs within {@link WebPageIT}. */
 abstract class FilterChecks {
@@ -20,9 +21,9 @@ abstract class FilterChecks {
 
   @Test
   void aFilterIsInTheAddressAndStaysOnOtherPages() {
-    console.open("page=delivery");
+    console.open("page=issues");
     search("team", "sho");
-    browser.press("Enter");
+    browser.type(Keys.ENTER);
     browser.awaitText("#scope", "acme, team shop");
     browser.click("nav [data-page=ci]");
 
@@ -37,28 +38,28 @@ abstract class FilterChecks {
     assertThat(search("repo", "LARGE")).hasSize(301).contains("large/" + HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();
     console.assertAccessible();
-    browser.press("Escape");
+    browser.type(Keys.ESCAPE);
 
     assertThat(search("repo", "99 app"))
         .containsExactly("large/app-199", "large/app-299", "large/app-99");
-    browser.press("ArrowDown", "ArrowDown", "ArrowUp");
+    browser.type(Keys.ARROW_DOWN, Keys.ARROW_DOWN, Keys.ARROW_UP);
     assertThat(
             browser
                 .evaluate("document.activeElement.ariaActiveDescendantElement.textContent")
                 .asText())
         .isEqualTo("large/app-299");
-    browser.press("Enter");
+    browser.type(Keys.ENTER);
     browser.awaitText("#scope", "large/app-299");
 
     assertThat(search("repo", "nothing")).isEmpty();
     assertThat(browser.texts(".popup:not([hidden]) [role=status]")).containsExactly("No match");
-    browser.press("Enter");
+    browser.type(Keys.ENTER);
     browser.evaluate("document.activeElement.blur()");
     assertThat(browser.evaluate("document.forms.filters.repo.value").asText())
         .isEqualTo("large/app-299");
 
     browser.evaluate("document.forms.filters.repo.focus()");
-    browser.press("ArrowDown");
+    browser.type(Keys.ARROW_DOWN);
     browser.click("#repo-options li");
     browser.awaitTrue("!location.search.includes('repo=')");
   }

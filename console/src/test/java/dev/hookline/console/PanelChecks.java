@@ -1,7 +1,6 @@
 package dev.hookline.console;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.reports.panel.Cell;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.Keys;
 
 /** Headline numbers, charts and the report. Runs within {@link WebPageIT}. */
 abstract class PanelChecks {
@@ -84,7 +84,11 @@ abstract class PanelChecks {
         .as("whether headline numbers come first")
         .isTrue();
     assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
-    console.assertAccessible();
+    if (page.equals("delivery")) {
+      console.assertAccessibleInBothThemes();
+    } else {
+      console.assertAccessible();
+    }
   }
 
   @Test
@@ -126,15 +130,14 @@ abstract class PanelChecks {
     assertThat(browser.texts("#panel-dora .note")).isEmpty();
 
     browser.evaluate("document.forms.filters.service.focus()");
-    browser.type("acme/shop");
-    browser.press("Enter");
+    browser.type("acme/shop", Keys.ENTER);
     browser.awaitText("#scope", "acme, service ");
     browser.awaitText("#panel-dora .tag", "DORA 2023");
   }
 
   @Test
   void aHeadlineIsMarkedIfItGotMuchWorseAndHasNoFigureForARoundingError() throws IOException {
-    console.open("org=nobody");
+    console.openEmptyPage();
     browser.evaluate(
         """
         import("./metric.js").then(({ headlineViews }) => document.querySelector("main").append(...headlineViews({ rows: [
@@ -155,7 +158,7 @@ abstract class PanelChecks {
             "about as before: 7 min",
             "15 from 80 %",
             "-15 from 95 %, worse");
-    console.assertAccessible();
+    console.assertAccessibleInBothThemes();
   }
 
   @Test
@@ -251,8 +254,7 @@ abstract class PanelChecks {
     assertShown(Panels.all().get("dora"));
     assertTitleIsText();
     assertThat(browser.texts("a[href^='?']")).as("links that need a console").isEmpty();
-    assertThat(browser.download("#panel-lead-time .csv", "hookline-lead-time.csv"))
-        .content(UTF_8)
+    assertThat(console.download("#panel-lead-time .csv", "hookline-lead-time.csv"))
         .startsWith("\ufeff\"Week\",\"Median (seconds)\"");
   }
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
+import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -34,7 +37,6 @@ class SignOnIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "sign_on";
   private static final String PROXY = "127.0.0.2";
   private static final String ELSEWHERE = "127.0.0.1";
   private static final String HOST = "Host: hookline.example.org";
@@ -65,6 +67,8 @@ class SignOnIT {
           .stub("/readyz", "task facts is failing: personal-5")
           .failNext("/readyz", Integer.MAX_VALUE);
 
+  private static MigratedDatabase database;
+
   private ConsoleServer console;
   private int port;
 
@@ -77,8 +81,19 @@ class SignOnIT {
         Stream.concat(
             new OrganisationHistory(1, now).span(Duration.ofDays(7)).size(4, 1).webhooks(),
             Stream.of(new Webhook("github", "issues", "e1", now, ISSUE.getBytes(UTF_8))));
-    SimulatedDatabase.create(SERVERS.clickHouse(), DATABASE, webhooks.map(SignOnIT::marked));
-    SimulatedDatabase.reject(SERVERS.clickHouse(), DATABASE, "unknown token personal-6");
+    database = MigratedDatabase.empty(SERVERS.clickHouse());
+    new SimulatedDatabase(database.writer())
+        .add("acme", webhooks.map(SignOnIT::marked))
+        .applyCatalog("acme", SimulatedDatabase.CATALOG)
+        .computeFacts();
+    database
+        .writer()
+        .execute(
+            Sql.of(
+                """
+        INSERT INTO rejected_events (org, reason, detail, received_at)
+        SELECT 'acme', 'malformed_body', 'unknown token personal-6', now() - 60
+        """));
   }
 
   private static Webhook marked(Webhook hook) {
@@ -197,7 +212,8 @@ class SignOnIT {
     if (!List.of("change", "deployment", "incident").contains(kind)) {
       return "";
     }
-    return "&id=" + SimulatedDatabase.anyKey(SERVERS.clickHouse(), DATABASE, kind);
+    String query = "SELECT argMax(%s_key, entity_id) FROM v_%1$ss".formatted(kind);
+    return "&id=" + database.analyst().text(query, "TSVRaw").strip();
   }
 
   private void start(Map<String, String> changes) {
@@ -214,7 +230,7 @@ class SignOnIT {
             "url",
             SERVERS.clickHouse().httpUrl(),
             "database",
-            DATABASE,
+            database.name(),
             "analystPassword",
             SERVERS.clickHouse().analystPassword(),
             "queryTimeout",

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -147,9 +146,9 @@ abstract class TableChecks {
   @Test
   void hiddenPeopleAreNeitherInATableNorInItsFile() throws IOException {
     for (PeopleVisibility people : PeopleVisibility.values()) {
-      console.open("page=pull-requests&explain=lead-time&entity=pull_request:11&org=acme", people);
+      console.open("page=search&explain=lead-time&entity=pull_request:11&org=acme", people);
       browser.awaitText("dialog table", "opened");
-      String file = Files.readString(browser.download("dialog .csv", "hookline-events.csv"));
+      String file = console.download("dialog .csv", "hookline-events.csv");
 
       assertThat(List.of(browser.texts("dialog table").get(0), file))
           .allMatch(
@@ -160,7 +159,7 @@ abstract class TableChecks {
 
   /** Adds a table to the page. A column is [name, unit], and a cell is a value or [value, text]. */
   private void show(String columns, String rows) {
-    console.open("org=nobody");
+    console.openEmptyPage();
     browser.evaluate(
         """
         import("./panel.js").then(({ panelCard }) => document.querySelector("main").append(
@@ -184,6 +183,6 @@ abstract class TableChecks {
   }
 
   private String download() throws IOException {
-    return Files.readString(browser.download("#panel-test .csv", "hookline-test.csv"));
+    return console.download("#panel-test .csv", "hookline-test.csv");
   }
 }

@@ -4,12 +4,13 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.FaultyProxy;
@@ -30,15 +31,12 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The web page in a real Chromium, on four weeks of a simulated organisation. */
 class WebPageIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "web_page";
   private static final String HOSTILE_PULL_REQUEST =
       """
       {"action":"opened","repository":{"id":7,"full_name":"acme/hostile"},
@@ -55,7 +53,8 @@ class WebPageIT {
 
   @BeforeAll
   static void start() throws IOException {
-    console = new ConsoleBrowser(SERVERS.clickHouse(), DATABASE, directory);
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    console = new ConsoleBrowser(database, directory);
     browser = console.browser();
     Instant now = Instant.now();
     // Histories that end on a Monday are the same whenever the test runs.
@@ -80,22 +79,17 @@ class WebPageIT {
                         "hostile" + body.hashCode(),
                         now,
                         body.getBytes(UTF_8)));
-    SimulatedDatabase.create(
-        SERVERS.clickHouse(),
-        DATABASE,
-        Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting));
-    SimulatedDatabase.reportDeployment(SERVERS.clickHouse(), DATABASE, "calm", now);
-    SimulatedDatabase.addUncounted(
-        SERVERS.clickHouse(),
-        DATABASE,
-        "umbrella",
-        new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
-        List.of("Deploy", "lint", "Release " + HTML));
-    new ClickHouseClient(
-            URI.create(SERVERS.clickHouse().httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            SERVERS.clickHouse().writerPassword(),
-            DATABASE)
+    TraceHistory.addTo(new SimulatedDatabase(database.writer()))
+        .add("acme", Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting))
+        .applyCatalog("acme", SimulatedDatabase.CATALOG)
+        .reportDeployment("calm", now)
+        .addUncounted(
+            "umbrella",
+            new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
+            List.of("Deploy", "lint", "Release " + HTML))
+        .computeFacts();
+    database
+        .writer()
         .text(
             "INSERT INTO repositories (org, source, repo_id, name) SELECT 'large', 'github', number + 1,"
                 + " concat('large/', if(number = 300, '%s', concat('app-', toString(number)))) FROM numbers(301)"
@@ -143,14 +137,25 @@ class WebPageIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"data", "alerts", "pipeline"})
-  void aFormerPageLeadsToSystem(String page) {
-    console.open("page=" + page + "&team=shop");
+  @Nested
+  class Traces extends TraceChecks {
+    Traces() {
+      super(console);
+    }
+  }
+
+  @Test
+  void aFormerPageLeadsToSystem() {
+    console.open("page=data&team=shop");
 
     assertThat(browser.texts("nav [aria-current]")).containsExactly("System");
     assertThat(browser.evaluate("location.search").asText()).startsWith("?page=system&team=shop");
     assertThat(browser.texts("#pipeline, #alerts, #panel-event-types")).hasSize(3);
+    for (String page : List.of("alerts", "pipeline")) {
+      browser.evaluate(
+          "import('./url.js').then(url => url.navigate(url.link({ page: '%s' })))".formatted(page));
+      assertThat(browser.evaluate("location.search").asText()).startsWith("?page=system&");
+    }
   }
 
   @Test
@@ -158,14 +163,13 @@ class WebPageIT {
     console.open("page=system&org=nobody");
     browser.awaitText("#alerts", HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();
-    assertThat(browser.download("#alerts .csv", "hookline-last-alerts.csv"))
-        .content(UTF_8)
+    assertThat(console.download("#alerts .csv", "hookline-last-alerts.csv"))
         .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
 
     console.open("page=system&org=a-new", PeopleVisibility.HIDDEN);
     browser.awaitText("#alerts", "The text is hidden");
     assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
-    console.assertAccessible();
+    console.assertAccessibleInBothThemes();
   }
 
   @Test
@@ -181,7 +185,7 @@ class WebPageIT {
 
     browser.awaitTrue("document.forms.filters.org.length > 0");
     assertThat(browser.texts("[name=org] option"))
-        .containsExactly("a-new", "acme", "calm", "large", "umbrella");
+        .containsExactly("a-new", "acme", "calm", "large", "traced", "umbrella");
     assertThat(browser.texts("#setup-steps li").get(0))
         .contains("Has a secret, no event yet", "hookline connect gitlab");
     assertThat(browser.texts("#setup-steps pre").get(1))

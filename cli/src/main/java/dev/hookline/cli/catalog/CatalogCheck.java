@@ -3,12 +3,13 @@ package dev.hookline.cli.catalog;
 import dev.hookline.config.NearestName;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.setup.CatalogDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** Finds names in a catalog that no event mentions: probably they are misspelt. */
+/** Finds names in a catalog that no event mentions. Such names are probably misspelt. */
 public final class CatalogCheck {
 
   private final List<String> warnings = new ArrayList<>();
@@ -22,47 +23,51 @@ public final class CatalogCheck {
    *     name
    */
   public static List<String> warnings(CatalogDocument document, KnownNames names) {
-    CatalogCheck check = new CatalogCheck();
+    CatalogCheck checker = new CatalogCheck();
     Catalog catalog = document.catalog();
     String org = document.organisation();
-    check.name("organisation", org, names.organisations());
+    checker.checkName("organisation", org, names.organisations());
     Set<String> repositories = names.repositories(org).keySet();
     Set<String> accounts = names.accounts(org);
     for (int i = 0; i < catalog.deployments().size(); i++) {
       String repository = catalog.deployments().get(i).repository();
-      check.name("deployments[" + i + "].repository", repository, repositories);
+      checker.checkName("deployments[" + i + "].repository", repository, repositories);
     }
     for (Catalog.Service service : catalog.services()) {
       String path = "services." + service.name();
-      check.name(path + ".repository", service.repository(), repositories);
-      check.name(path + ".project", service.project(), repositories);
+      checker.checkName(path + ".repository", service.repository(), repositories);
+      checker.checkName(path + ".project", service.project(), repositories);
       Catalog.DeployedFrom from = service.deployedFrom();
       if (from != null) {
-        check.name(path + ".deployed_from.repository", from.repository(), repositories);
+        checker.checkName(path + ".deployed_from.repository", from.repository(), repositories);
       }
     }
-    catalog.people().forEach((name, list) -> check.names("people." + name, list, accounts));
+    catalog
+        .people()
+        .forEach(
+            (name, personAccounts) ->
+                checker.checkNames("people." + name, personAccounts, accounts));
     Set<String> teams = names.teams(org);
     catalog
         .teams()
         .forEach(
             (name, members) -> {
-              // a team may be known by the catalog alone
+              // If no team is known yet, the catalog is the only source of teams.
               if (!teams.isEmpty()) {
-                check.name("teams." + name, name, teams);
+                checker.checkName("teams." + name, name, teams);
               }
-              List<String> others =
+              List<String> accountMembers =
                   members.stream().filter(member -> !catalog.people().containsKey(member)).toList();
-              check.names("teams." + name, others, accounts);
+              checker.checkNames("teams." + name, accountMembers, accounts);
             });
-    return check.warnings;
+    return checker.warnings;
   }
 
-  private void names(String path, Collection<String> names, Collection<String> known) {
-    names.forEach(name -> name(path, name, known));
+  private void checkNames(String path, Collection<String> names, Collection<String> known) {
+    names.forEach(name -> checkName(path, name, known));
   }
 
-  private void name(String path, String name, Collection<String> known) {
+  private void checkName(String path, String name, Collection<String> known) {
     if (!name.isEmpty() && known.stream().noneMatch(name::equalsIgnoreCase)) {
       warnings.add(
           path

@@ -1,84 +1,41 @@
 package dev.hookline.cli.catalog;
 
-import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.HooklineException;
-import dev.hookline.schema.MigrationSettings;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.util.Properties;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Reads and writes the stored catalogs through JDBC. Only the writer may change them. */
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.reports.setup.CatalogDocument;
+
+/** Reads and writes the table {@code catalogs}. Only ClickHouse's writer may change it. */
 public record CatalogTable(Installation installation) {
 
-  /**
-   * A catalog and its version.
-   *
-   * @param document empty if none was ever applied
-   * @param version 0 if none was ever applied
-   */
+  /** A catalog and its version. If no catalog was ever applied, it is empty and has version 0. */
   public record Stored(CatalogDocument document, long version) {}
 
-  /**
-   * Reads an organisation's catalog.
-   *
-   * @throws HooklineException if ClickHouse does not respond
-   */
+  /** Reads an organisation's catalog. */
   public Stored read(String org) {
-    Installation.ClickHouse clickhouse = installation.clickhouse();
-    try (Connection connection =
-            connect(MigrationSettings.ANALYST, clickhouse.analystPassword().reveal());
-        PreparedStatement select =
-            connection.prepareStatement(
-                "SELECT document, version FROM catalogs FINAL WHERE org = ?")) {
-      select.setString(1, org);
-      try (ResultSet row = select.executeQuery()) {
-        return row.next()
-            ? new Stored(CatalogDocument.read(org, row.getString(1)), row.getLong(2))
-            : new Stored(CatalogDocument.read(org, "{}"), 0);
-      }
-    } catch (SQLException e) {
-      throw failure(e);
-    }
+    Sql query = Sql.of("SELECT document, version FROM catalogs FINAL WHERE org = {org:String}");
+    JsonNode row = installation.analyst().query(query.bind("org", org)).at("/data/0");
+    return new Stored(
+        CatalogDocument.read(org, row.path("document").asText("{}")), row.path("version").asLong());
   }
 
   /**
-   * Replaces an organisation's catalog.
+   * Replaces the catalog that {@link #read} returned.
    *
-   * @param before what {@link #read} returned
-   * @throws HooklineException if the writer's password is not set, or the insert fails
+   * @throws dev.hookline.clients.HooklineException if the writer's password is not set
    */
-  public void replace(Stored before, CatalogDocument document) {
-    String password = installation.requireWriterPassword().reveal();
-    try (Connection connection = connect(MigrationSettings.WRITER, password);
-        PreparedStatement insert =
-            connection.prepareStatement(
-                "INSERT INTO catalogs (org, document, version) VALUES (?, ?, ?)")) {
-      insert.setString(1, document.organisation());
-      insert.setString(2, document.json().toString());
-      insert.setLong(3, before.version() + 1);
-      insert.executeUpdate();
-    } catch (SQLException e) {
-      throw failure(e);
-    }
-  }
-
-  private Connection connect(String user, String password) throws SQLException {
-    Properties properties = new Properties();
-    properties.setProperty("user", user);
-    properties.setProperty("password", password);
-    return DriverManager.getConnection(
-        "jdbc:clickhouse:"
-            + installation.clickhouse().url()
-            + "/"
-            + installation.clickhouse().database(),
-        properties);
-  }
-
-  private HooklineException failure(SQLException e) {
-    return HooklineException.error(
-        "ClickHouse at " + installation.clickhouse().url() + ": " + e.getMessage(), e);
+  public void replace(Stored current, CatalogDocument document) {
+    // A catalog may exceed the size limit of a query parameter, so it is sent as a row.
+    ObjectNode row =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("org", document.organisation())
+            .put("document", document.json().toString())
+            .put("version", current.version() + 1);
+    installation.requireWriter().insert("catalogs", "JSONEachRow", row.toString().getBytes(UTF_8));
   }
 }

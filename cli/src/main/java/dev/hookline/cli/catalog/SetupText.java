@@ -50,13 +50,16 @@ public final class SetupText {
   public static List<String> of(List<Suggestion> suggestions) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < suggestions.size(); i++) {
-      Suggestion one = suggestions.get(i);
+      Suggestion suggestion = suggestions.get(i);
       lines.add("");
-      lines.add((i + 1) + ". " + ControlCharacters.toOneLine(one.title()));
-      lines.add("   " + ControlCharacters.toOneLine(one.about()));
-      String numbers = one.numbers() == null ? one.whyUnknown() : TextTable.of(one.numbers());
+      lines.add((i + 1) + ". " + ControlCharacters.toOneLine(suggestion.title()));
+      lines.add("   " + ControlCharacters.toOneLine(suggestion.about()));
+      String numbers =
+          suggestion.numbers() == null
+              ? suggestion.whyUnknown()
+              : TextTable.of(suggestion.numbers());
       numbers.lines().forEach(line -> lines.add("     " + line));
-      lines.addAll(List.of("   " + one.instruction(), "", one.yaml()));
+      lines.addAll(List.of("   " + suggestion.instruction(), "", suggestion.yaml()));
     }
     lines.add("");
     lines.add(

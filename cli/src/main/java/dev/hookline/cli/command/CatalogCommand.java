@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.catalog.CatalogCheck;
-import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.catalog.SetupText;
 import dev.hookline.cli.installation.Installation;
@@ -13,6 +12,7 @@ import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ParameterException;
+import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.reports.setup.ConfiguredSources;
 import dev.hookline.reports.setup.Setup;
 import dev.hookline.reports.setup.Suggester;
@@ -60,8 +60,8 @@ public final class CatalogCommand {
     CatalogCheck.warnings(document, new KnownNames(analyst))
         .forEach(warning -> terminal.log("warning: " + warning));
 
-    CatalogTable.Stored before = table.read(document.organisation());
-    List<String> changes = before.document().changesTo(document);
+    CatalogTable.Stored stored = table.read(document.organisation());
+    List<String> changes = stored.document().changesTo(document);
     if (changes.isEmpty()) {
       terminal.print("nothing to change");
       return;
@@ -71,7 +71,7 @@ public final class CatalogCommand {
       terminal.print("not applied, because of --dry-run");
       return;
     }
-    table.replace(before, document);
+    table.replace(stored, document);
     terminal.print("applied");
     FactsWait.run(installation, terminal);
   }
@@ -79,7 +79,7 @@ public final class CatalogCommand {
   private static CatalogDocument withoutErased(
       CatalogDocument document, Installation installation) {
     if (installation.writer().isEmpty()) {
-      // Only a dry run is possible then.
+      // Without the writer's password, only a dry run is possible.
       return document;
     }
     try (Erasures erasures = installation.erasures()) {
@@ -123,12 +123,13 @@ public final class CatalogCommand {
     KnownNames names = new KnownNames(analyst);
     Map<String, Set<String>> configured = new ConfiguredSources(installation.admin()).read();
     Set<String> known = new TreeSet<>(names.organisations());
-    // As on the page, an organisation with events goes before one that is only configured.
-    boolean takesConfigured = org.isEmpty() && known.isEmpty() && configured.size() == 1;
+    // As on the page, the default is an organisation with events, or else a configured
+    // organisation.
+    boolean defaultsToConfigured = org.isEmpty() && known.isEmpty() && configured.size() == 1;
     known.addAll(configured.keySet());
     PanelFilter filter;
     try {
-      String name = takesConfigured ? known.iterator().next() : org;
+      String name = defaultsToConfigured ? known.iterator().next() : org;
       filter =
           PanelFilter.parse(
               Map.of("org", name, "from", from, "period", "year"), names, Instant.now());

@@ -67,7 +67,7 @@ public final class WhereCommand implements Callable<Integer> {
     SearchResult result = search(installationOption.load(context).analyst());
     Terminal terminal = context.terminal(json);
     if (result.changes().isEmpty()) {
-      printOthers(result, terminal);
+      printOtherMatches(result, terminal);
     }
     result.changes().forEach(change -> print(terminal, line(change)));
     if (result.message() != null) {
@@ -108,24 +108,24 @@ public final class WhereCommand implements Callable<Integer> {
                 wait.ongoing() ? ", so far" : "");
   }
 
-  private static void printOthers(SearchResult result, Terminal terminal) {
-    for (SearchResult.Issue one : result.issues()) {
-      print(terminal, "issue %s \"%s\": %s".formatted(one.key(), one.title(), one.status()));
+  private static void printOtherMatches(SearchResult result, Terminal terminal) {
+    for (SearchResult.Issue issue : result.issues()) {
+      print(terminal, "issue %s \"%s\": %s".formatted(issue.key(), issue.title(), issue.status()));
     }
-    for (SearchResult.Incident one : result.incidents()) {
-      String state = one.resolvedAt() == null ? "open" : "resolved";
-      print(terminal, "incident %s \"%s\": %s".formatted(one.name(), one.title(), state));
+    for (SearchResult.Incident incident : result.incidents()) {
+      String state = incident.resolvedAt() == null ? "open" : "resolved";
+      print(terminal, "incident %s \"%s\": %s".formatted(incident.name(), incident.title(), state));
     }
-    for (SearchResult.Deployment one : result.deployments()) {
-      String state = one.state() == null ? "no status" : one.state();
+    for (SearchResult.Deployment deployment : result.deployments()) {
+      String state = deployment.state() == null ? "no status" : deployment.state();
       print(
           terminal,
           "deployment of %s to %s at %s: %s"
-              .formatted(one.service(), one.environment(), one.at(), state));
+              .formatted(deployment.service(), deployment.environment(), deployment.at(), state));
     }
   }
 
-  /** Titles, statuses and the names of services may all have line breaks. */
+  /** Prints one line, even if a title, a status or a service name has line breaks. */
   private static void print(Terminal terminal, String line) {
     terminal.print(ControlCharacters.toOneLine(line));
   }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
+import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
@@ -20,16 +19,13 @@ import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.setup.Suggester;
 import dev.hookline.reports.setup.Suggestion;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +45,6 @@ class CatalogSuggestIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "catalog_suggest";
   private static final String FROM = "2025-02-01";
   private static final String HOSTILE = "Deploy \"it\": {a, b} #1 \\ '${HOME}'\n- x\u0085\u007f🚀";
   private static final String PRESENT =
@@ -61,21 +56,15 @@ class CatalogSuggestIT {
       """;
 
   @TempDir private static Path home;
+  private static ReportsInstallation installation;
   private static ClickHouseClient writer;
   private static ClickHouseClient analyst;
 
   @BeforeAll
   static void insertEvents() throws IOException {
-    EmbeddedClickHouse server = SERVERS.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    String user = EmbeddedClickHouse.WRITER;
-    new Migrator(
-            MigrationSettings.of(url, user, server.writerPassword(), server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer = new ClickHouseClient(url, user, server.writerPassword(), DATABASE);
-    analyst =
-        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), DATABASE);
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    writer = database.writer();
+    analyst = database.analyst();
     EventLoader rows = new EventLoader();
     new OrganisationHistory(1, Instant.parse("2025-03-14T18:00:00Z"))
         .span(Duration.ofDays(21))
@@ -88,16 +77,7 @@ class CatalogSuggestIT {
             + " SELECT org, source, repo_id, 'acme/former', default_branch, 1 FROM repositories"
             + " WHERE name = 'acme/shop' LIMIT 1",
         "TSV");
-    Files.writeString(
-        home.resolve("installation.yaml"),
-        """
-        kafka: {bootstrapServers: "127.0.0.1:1"}
-        gateway: http://127.0.0.1:1
-        admin: http://127.0.0.1:1
-        flink: http://127.0.0.1:1
-        clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
-        """
-            .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
+    installation = ReportsInstallation.create(home, database);
   }
 
   private static void add(Webhook hook, EventLoader rows) {
@@ -167,7 +147,7 @@ class CatalogSuggestIT {
   @Test
   void eachPrintedEntryCanBeAppliedAndGivesItsNumbers() throws IOException {
     List<Suggestion> suggestions = new Suggester(analyst).suggest(filter(""));
-    String printed = hookline("catalog", "suggest", "--from", FROM);
+    String printed = installation.output("catalog", "suggest", "--from", FROM);
 
     assertThat(
             suggestions.stream()
@@ -233,7 +213,7 @@ class CatalogSuggestIT {
   private static List<Double> dora(String repository) {
     JsonNode total =
         analyst
-            .query(Panels.all().get("dora").sql(), filter(repository).parameters())
+            .query(filter(repository).bind(Panels.all().get("dora").sql()))
             .path("data")
             .valueStream()
             .filter(row -> row.get("span").asText().equals("total"))
@@ -257,14 +237,8 @@ class CatalogSuggestIT {
   }
 
   private static void apply(String yaml) throws IOException {
-    hookline("catalog", "apply", Files.writeString(home.resolve("catalog.yaml"), yaml).toString());
+    installation.output(
+        "catalog", "apply", Files.writeString(home.resolve("catalog.yaml"), yaml).toString());
     FactStore.updateAll(writer);
-  }
-
-  private static String hookline(String... arguments) {
-    String installation = home.resolve("installation.yaml").toString();
-    CommandRun run = CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", installation), arguments);
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    return run.out();
   }
 }

@@ -3,26 +3,19 @@ package dev.hookline.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
+import dev.hookline.testsupport.junit.StubServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,26 +27,15 @@ class NumbersCommandsIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "numbers_commands";
-
-  private static ClickHouseClient writer;
+  private static MigratedDatabase database;
+  private static ReportsInstallation installation;
 
   @TempDir private static Path home;
 
   @BeforeAll
   static void insertEvents() throws Exception {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    database = MigratedDatabase.empty(STACK.clickHouse());
+    ClickHouseClient writer = database.writer();
     byte[] push =
         """
         {"repository": {"id": 1, "full_name": "acme/shop"}, "sender": {"id": 7, "login": "ada"}}
@@ -85,21 +67,7 @@ class NumbersCommandsIT {
         EventLoader.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
     rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
-    Files.writeString(
-        home.resolve("installation.yaml"),
-        """
-        kafka: {bootstrapServers: "127.0.0.1:1"}
-        gateway: http://127.0.0.1:1
-        admin: http://127.0.0.1:1
-        flink: http://127.0.0.1:1
-        clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
-        """
-            .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
-  }
-
-  @AfterAll
-  static void drop() {
-    writer.text("DROP DATABASE " + DATABASE, "TSV");
+    installation = ReportsInstallation.create(home, database);
   }
 
   @Test
@@ -219,31 +187,12 @@ class NumbersCommandsIT {
 
   @Test
   void aConnectedOrganisationWithoutEventsIsNoTypo() throws Exception {
-    byte[] settings = "{\"secrets\": [{\"org\": \"empty\", \"source\": \"api\"}]}".getBytes(UTF_8);
-    HttpServer admin =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    admin.createContext(
-        "/settings",
-        exchange -> {
-          exchange.sendResponseHeaders(200, settings.length);
-          exchange.getResponseBody().write(settings);
-          exchange.close();
-        });
-    admin.start();
-    try {
-      String yaml =
-          Files.readString(home.resolve("installation.yaml"))
-              .replace(
-                  "admin: http://127.0.0.1:1",
-                  "admin: http://127.0.0.1:" + admin.getAddress().getPort());
-      Path file = Files.writeString(home.resolve("with-gateway.yaml"), yaml);
-      Map<String, String> environment = Map.of("HOOKLINE_INSTALLATION", file.toString());
-      assertThat(CommandRun.of(home, environment, "panel", "dora", "--org=empty").err())
+    String settings = "{\"secrets\": [{\"org\": \"empty\", \"source\": \"api\"}]}";
+    try (StubServer admin = new StubServer().stub("/settings", settings)) {
+      ReportsInstallation withGateway = ReportsInstallation.create(home, database, admin.base());
+      assertThat(withGateway.run("panel", "dora", "--org=empty").err())
           .contains("no event of 'empty' has arrived yet", "catalog suggest --org empty");
-      assertThat(CommandRun.of(home, environment, "panel", "dora", "--org=acm").err())
-          .contains("did you mean acme?");
-    } finally {
-      admin.stop(0);
+      withGateway.assertFails("did you mean acme?", "panel", "dora", "--org=acm");
     }
   }
 
@@ -318,21 +267,14 @@ class NumbersCommandsIT {
   }
 
   private static String lastWeek(String command) {
-    CommandRun run = run((command + " --from=7d").split(" "));
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    return run.out();
+    return installation.output((command + " --from=7d").split(" "));
   }
 
   private static void assertFails(String message, String... arguments) {
-    CommandRun run = run(arguments);
-    assertThat(run.exitCode()).as(run.toString()).isEqualTo(2);
-    assertThat(run.err()).contains(message);
+    installation.assertFails(message, arguments);
   }
 
   private static CommandRun run(String... arguments) {
-    return CommandRun.of(
-        home,
-        Map.of("HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString()),
-        arguments);
+    return installation.run(arguments);
   }
 }

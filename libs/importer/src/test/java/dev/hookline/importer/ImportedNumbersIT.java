@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -167,10 +166,7 @@ class ImportedNumbersIT {
   }
 
   private static List<String> texts(PanelReader reader, Panel panel, String org, Instant from) {
-    return reader
-        .panel(panel, new PanelFilter(org, "", 0, "", from, END, "week", ZoneId.of("UTC")))
-        .rows()
-        .stream()
+    return reader.panel(panel, PanelFilter.of(org, from, END)).rows().stream()
         .flatMap(List::stream)
         .map(Cell::text)
         .toList();

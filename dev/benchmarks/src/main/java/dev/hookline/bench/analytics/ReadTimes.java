@@ -58,7 +58,7 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
 
   /** Reads each panel over the whole history. */
   private void measurePanels() {
-    PanelFilter filter = new PanelFilter(ORG, "", 0, "", END.minus(SPAN), END, "week", UTC);
+    PanelFilter filter = PanelFilter.of(ORG, END.minus(SPAN), END);
     PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
     for (Panel panel : Panels.all().values()) {
       measureRead("panel " + panel.name(), () -> reader.panel(panel, filter));

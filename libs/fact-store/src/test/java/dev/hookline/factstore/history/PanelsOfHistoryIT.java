@@ -240,7 +240,7 @@ class PanelsOfHistoryIT {
                   "SELECT count() > 0, countIf(url <> '' AND url NOT LIKE '%/commit/%'"
                       + " AND entity_id NOT IN (SELECT entity_id FROM v_events)),"
                       + " countIf(counted = (why_not <> '')) FROM ("
-                      + explanation.candidatesSql(1_000)
+                      + explanation.candidatesSql().replace("{limit:UInt32}", "1000")
                       + ")",
                   ALL))
           .as(explanation.metric())

@@ -8,8 +8,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record Cell(JsonNode value, String text) {
 
   /** With fewer objects, a change is mostly chance: from 1 to 3 would be +200 %. */
-  static final int MIN_SAMPLE = 10;
+  private static final int MIN_SAMPLE = 10;
 
   /** Shown for a missing value. */
   private static final String NONE = "–";
@@ -42,44 +42,45 @@ public record Cell(JsonNode value, String text) {
   }
 
   /** Formats a value that is not a timestamp. */
-  static Cell of(JsonNode value, ColumnUnit unit) {
+  public static Cell of(JsonNode value, ColumnUnit unit) {
     return of(value, "", unit, ZoneOffset.UTC);
   }
 
   /** Creates a cell of plain text. An empty text is a missing value. */
-  static Cell of(String text) {
+  public static Cell of(String text) {
     return of(JsonNodeFactory.instance.textNode(text), ColumnUnit.NUMBER);
   }
 
   /** Returns the cell of a value that is not known. */
-  static Cell none() {
+  public static Cell none() {
     return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
   }
 
   /**
    * Formats the change from the previous value: in percentage points for a share, else in percent.
    *
-   * @param sample how many objects the comparison rests on; too few give no change
+   * @param sampleSize the number of objects behind both values; too few objects give no change
    */
-  static Cell change(JsonNode value, JsonNode before, ColumnUnit unit, long sample) {
-    boolean isShare = unit == ColumnUnit.SHARE;
-    if (!value.isNumber()
-        || !before.isNumber()
-        || sample < MIN_SAMPLE
-        || (!isShare && before.asDouble() == 0)) {
+  static Cell change(JsonNode value, JsonNode previous, ColumnUnit unit, long sampleSize) {
+    if (!value.isNumber() || !previous.isNumber() || sampleSize < MIN_SAMPLE) {
       return none();
     }
-    double now = value.asDouble();
-    long change =
-        Math.round(100 * (isShare ? now - before.asDouble() : now / before.asDouble() - 1));
-    String suffix = !isShare ? " %" : Math.abs(change) == 1 ? " point" : " points";
-    return new Cell(
-        JsonNodeFactory.instance.numberNode(change),
-        (change > 0 ? "+" : change == 0 ? "±" : "") + change + suffix);
+    if (unit == ColumnUnit.SHARE) {
+      long points = Math.round(100 * (value.asDouble() - previous.asDouble()));
+      return signed(points, Math.abs(points) == 1 ? "point" : "points");
+    }
+    return previous.asDouble() == 0
+        ? none()
+        : signed(Math.round(100 * (value.asDouble() / previous.asDouble() - 1)), "%");
+  }
+
+  private static Cell signed(long change, String unit) {
+    String number = change == 0 ? "±0" : String.format(Locale.ROOT, "%+d", change);
+    return new Cell(JsonNodeFactory.instance.numberNode(change), number + " " + unit);
   }
 
   /** Formats a number with its noun, such as {@code 5 deployments}. */
-  static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
   }
 
@@ -91,8 +92,7 @@ public record Cell(JsonNode value, String text) {
       return number(value.asDouble(), unit);
     }
     if (value.isArray()) {
-      List<String> elements = new ArrayList<>();
-      value.forEach(element -> elements.add(element.asText()));
+      List<String> elements = value.valueStream().map(JsonNode::asText).toList();
       return elements.isEmpty() ? NONE : String.join(", ", elements);
     }
     if (type.contains("DateTime")) {
@@ -112,16 +112,13 @@ public record Cell(JsonNode value, String text) {
   }
 
   /** Formats a series as a sparkline. A missing value leaves a gap. */
-  static Cell trend(JsonNode values) {
-    double max = 0;
-    for (JsonNode value : values) {
-      max = Math.max(max, value.asDouble());
-    }
+  static Cell trend(List<JsonNode> values) {
+    double max = values.stream().mapToDouble(JsonNode::asDouble).reduce(0, Math::max);
     StringBuilder bars = new StringBuilder();
     for (JsonNode value : values) {
       int height = max == 0 ? 0 : (int) Math.round(value.asDouble() / max * (BARS.length() - 1));
       bars.append(value.isNull() ? ' ' : BARS.charAt(height));
     }
-    return new Cell(values, bars.toString());
+    return new Cell(JsonNodeFactory.instance.arrayNode().addAll(values), bars.toString());
   }
 }

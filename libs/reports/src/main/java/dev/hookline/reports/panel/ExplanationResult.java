@@ -1,6 +1,7 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
 import dev.hookline.schema.ColumnUnit;
 import dev.hookline.schema.Explanation;
@@ -14,7 +15,7 @@ import java.util.Map;
  *
  * @param title the metric's title
  * @param about its definition
- * @param filter formatted for display
+ * @param filter the filter in words
  * @param total such as {@code 1 d 20 h, the median of 158}
  * @param notCounted such as {@code 22 bot, 10 draft}; empty if all count
  * @param candidates total number of candidates; the table may be truncated
@@ -71,18 +72,15 @@ public record ExplanationResult(
     boolean isPercentile =
         explanation.total() == Explanation.Total.MEDIAN && series.matches("p[89]0");
     double total = row.path(isPercentile ? series : "total").asDouble();
-    String of = " of " + Cell.number((double) counted, ColumnUnit.NUMBER);
-    return Cell.number(total, explanation.unit())
-        + switch (explanation.total()) {
-          case SUM -> "";
-          case MEAN ->
-              explanation.unit() == ColumnUnit.SHARE
-                  ? ", " + Cell.number(total * counted, ColumnUnit.NUMBER) + of
-                  : ", the average" + of;
-          case MEDIAN ->
-              (isPercentile ? ", the " + series.substring(1) + "th percentile" : ", the median")
-                  + of;
-        };
+    String basis = isPercentile ? "the " + series.substring(1) + "th percentile" : "the median";
+    if (explanation.total() == Explanation.Total.MEAN) {
+      basis =
+          explanation.unit() == ColumnUnit.SHARE ? Numbers.count(total * counted) : "the average";
+    }
+    String value = Cell.number(total, explanation.unit());
+    return explanation.total() == Explanation.Total.SUM
+        ? value
+        : "%s, %s of %s".formatted(value, basis, Numbers.count((double) counted));
   }
 
   private static ResultTable table(Explanation explanation, JsonNode candidates, ZoneId zone) {
@@ -91,12 +89,11 @@ public record ExplanationResult(
     for (JsonNode row : candidates) {
       JsonNode value = row.get("value");
       JsonNode counted = row.get("counted");
+      String yesOrNo = value.asInt() == 1 ? "yes" : "no";
       rows.add(
           List.of(
               Cell.of(row.get("object"), unit),
-              unit == ColumnUnit.SHARE
-                  ? new Cell(value, value.asInt() == 1 ? "yes" : "no")
-                  : Cell.of(value, unit),
+              unit == ColumnUnit.SHARE ? new Cell(value, yesOrNo) : Cell.of(value, unit),
               new Cell(counted, counted.asBoolean() ? "yes" : "no: " + row.get("why_not").asText()),
               Cell.of(row.get("title"), unit),
               Cell.of(row.get("at"), "DateTime64", null, zone),

@@ -1,17 +1,13 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import dev.hookline.clients.Numbers;
+import dev.hookline.reports.panel.Headline.Measurement;
 import dev.hookline.schema.ColumnUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +15,8 @@ import java.util.Map;
 /**
  * Turns the result of a value panel into a {@link Headline} for each metric.
  *
- * <p>The query groups by {@code age}: 0 for the chosen time, 1 for the equally long time before, 2
- * for anything earlier. It also groups by {@code age} and {@code period_start}.
+ * <p>The query groups by {@code age}: 0 for the selected range, 1 for the previous range, 2 for
+ * anything earlier. It also groups by {@code age} and {@code period_start}.
  *
  * <p>Each other column is a tuple: title, explanation, words, value. For a count, the words stand
  * below the value. A median or a share has the number of its objects as a fifth element, and the
@@ -33,82 +29,72 @@ final class Headlines {
   private static final int VALUE = 3;
   private static final int OBJECTS = 4;
 
-  /** The period_start of a row that is not grouped by it, unless the column is nullable. */
-  private static final String ALL = LocalDate.EPOCH.toString();
+  /** ClickHouse's default for period_start, in the rows that are grouped only by age. */
+  private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
 
-  private final JsonNode result;
+  private record Group(int age, String periodStart) {}
+
+  private final JsonNode firstRow;
   private final List<LocalDate> periods;
-  private final Map<String, JsonNode> rows = new HashMap<>();
+  private final Map<Group, JsonNode> rows = new HashMap<>();
 
-  /** Counts compare only if the data covers the time before, and the chosen time has passed. */
-  private final boolean countsCompare;
+  /** True if the data covers the whole previous range, and the selected range has passed. */
+  private final boolean areCountsComparable;
 
-  Headlines(JsonNode result, PanelFilter filter, Instant now) {
-    this.result = result;
+  Headlines(JsonNode data, PanelFilter filter, Instant now) {
+    this.firstRow = data.path(0);
     this.periods = filter.periods();
-    for (JsonNode row : result.path("data")) {
-      rows.put(row.path("age").asInt() + " " + row.path("period_start").asText(ALL), row);
+    for (JsonNode row : data) {
+      rows.put(
+          new Group(row.path("age").asInt(), row.path("period_start").asText(ALL_PERIODS)), row);
     }
     Duration tolerance = Duration.between(filter.from(), filter.to()).dividedBy(20);
-    this.countsCompare = rows.containsKey("2 " + ALL) && filter.to().isBefore(now.plus(tolerance));
+    this.areCountsComparable =
+        rows.containsKey(new Group(2, ALL_PERIODS)) && filter.to().isBefore(now.plus(tolerance));
   }
 
-  /** Returns a row for each metric; none if nothing has happened until the end of the time. */
+  /** Returns a row for each metric, or no rows if nothing happened before the end of the range. */
   ResultTable table() {
-    List<List<Cell>> headlines = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> column : result.at("/data/0").properties()) {
-      if (column.getValue().isArray()) {
-        headlines.add(headline(column.getKey(), column.getValue()).cells());
-      }
-    }
-    return new ResultTable(Headline.COLUMNS, headlines);
+    return new ResultTable(
+        Headline.COLUMNS,
+        firstRow
+            .propertyStream()
+            .filter(column -> column.getValue().isArray())
+            .map(column -> headline(column.getKey()).row())
+            .toList());
   }
 
-  private Headline headline(String column, JsonNode definition) {
+  private Headline headline(String column) {
     ColumnUnit unit = ColumnUnit.ofColumn(column);
-    boolean isCount = unit == ColumnUnit.NUMBER;
-    // A count without a row is 0, unless the query says that it is not known.
-    JsonNode absent =
-        isCount && definition.path(VALUE).isNumber() ? IntNode.valueOf(0) : NullNode.instance;
-    JsonNode total = tuple(0, ALL, column);
-    JsonNode earlier = tuple(1, ALL, column);
-    JsonNode value = value(total, absent);
-    JsonNode before = isCount && !countsCompare ? NullNode.instance : value(earlier, absent);
-    long objects = total.path(OBJECTS).asLong();
-    long sample = isCount ? before.asLong() : Math.min(objects, earlier.path(OBJECTS).asLong());
-    ArrayNode trend = JsonNodeFactory.instance.arrayNode();
-    periods.forEach(period -> trend.add(value(tuple(0, period.toString(), column), absent)));
+    JsonNode definition = firstRow.get(column);
     JsonNode explanation = definition.get(EXPLANATION);
-    return new Headline(
+    Cell metric =
         new Cell(
             explanation.asText().isEmpty() ? NullNode.instance : explanation,
-            definition.get(TITLE).asText()),
-        Cell.of(value, unit),
-        counts(unit, value, objects, definition.get(WORDS).asText()),
-        Cell.of(before, unit),
-        Cell.change(value, before, unit, sample),
-        "",
-        Cell.trend(trend));
+            definition.get(TITLE).asText());
+    Measurement current = measure(column, new Group(0, ALL_PERIODS));
+    Measurement previous =
+        unit != ColumnUnit.NUMBER || areCountsComparable
+            ? measure(column, new Group(1, ALL_PERIODS))
+            : new Measurement(Cell.none(), 0);
+    List<JsonNode> trend =
+        periods.stream()
+            .map(period -> measure(column, new Group(0, period.toString())).cell().value())
+            .toList();
+    String counts = current.describe(unit, definition.get(WORDS).asText());
+    return new Headline(metric, unit, current, previous, counts, "", trend);
   }
 
-  /** Returns what a value is based on, such as {@code median of 12 runs}. */
-  static String counts(ColumnUnit unit, JsonNode value, long objects, String words) {
-    if (unit == ColumnUnit.NUMBER) {
-      return value.isNull() ? "not known" : words;
+  private Measurement measure(String column, Group group) {
+    ColumnUnit unit = ColumnUnit.ofColumn(column);
+    boolean isCount = unit == ColumnUnit.NUMBER;
+    if (!rows.containsKey(group)) {
+      // A count without a row is 0, unless the query returns NULL to say that it is not known.
+      boolean isZero = isCount && firstRow.get(column).path(VALUE).isNumber();
+      return new Measurement(isZero ? Cell.of(IntNode.valueOf(0), unit) : Cell.none(), 0);
     }
-    if (objects == 0) {
-      return "no " + words + "s";
-    }
-    String part =
-        unit == ColumnUnit.SHARE ? Numbers.count(Math.rint(value.asDouble() * objects)) : "median";
-    return part + " of " + Cell.count(objects, words);
-  }
-
-  private JsonNode tuple(int age, String period, String column) {
-    return rows.getOrDefault(age + " " + period, MissingNode.getInstance()).path(column);
-  }
-
-  private static JsonNode value(JsonNode tuple, JsonNode absent) {
-    return tuple.isMissingNode() ? absent : tuple.get(VALUE);
+    JsonNode tuple = rows.get(group).get(column);
+    return new Measurement(
+        Cell.of(tuple.get(VALUE), unit), tuple.path(isCount ? VALUE : OBJECTS).asLong());
   }
 }

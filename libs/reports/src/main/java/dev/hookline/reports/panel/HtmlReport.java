@@ -22,6 +22,14 @@ public final class HtmlReport {
   private static final List<String> PAGES = List.of("delivery", "pull-requests");
   private static final Pattern FILE = Pattern.compile("(?<=\")\\./([\\w./-]+\\.(js|css))(?=\")");
 
+  /** What report.js reads. */
+  private record Data(
+      String filter,
+      String service,
+      String created,
+      Map<String, List<PanelHeader>> pages,
+      Map<String, ResultTable> tables) {}
+
   private HtmlReport() {}
 
   /**
@@ -38,37 +46,28 @@ public final class HtmlReport {
         tables.put(panel.name(), reader.panel(panel, filter));
       }
     }
+    Instant created = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     JsonNode data =
         new ObjectMapper()
             .valueToTree(
-                Map.of(
-                    "filter",
-                    filter.toString(),
-                    "service",
-                    filter.service(),
-                    "created",
-                    Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                    "pages",
-                    pages,
-                    "tables",
-                    tables));
+                new Data(filter.toString(), filter.service(), created.toString(), pages, tables));
     // A title must not be able to end the element that holds the data.
     return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
   }
 
-  /** A file of the web page, with each file that it refers to as a data URL. */
+  /** Returns a web file in which each reference to another file is replaced by a data URL. */
   private static String inlined(String file) {
     try (InputStream in = HtmlReport.class.getResourceAsStream("/web/" + file)) {
       return FILE.matcher(new String(in.readAllBytes(), UTF_8))
-          .replaceAll(
-              found ->
-                  "data:text/%s;charset=utf-8;base64,%s"
-                      .formatted(
-                          found.group(2).equals("js") ? "javascript" : "css",
-                          Base64.getEncoder()
-                              .encodeToString(inlined(found.group(1)).getBytes(UTF_8))));
+          .replaceAll(reference -> dataUrl(reference.group(1)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String dataUrl(String file) {
+    String type = file.endsWith(".js") ? "javascript" : "css";
+    String content = Base64.getEncoder().encodeToString(inlined(file).getBytes(UTF_8));
+    return "data:text/" + type + ";charset=utf-8;base64," + content;
   }
 }

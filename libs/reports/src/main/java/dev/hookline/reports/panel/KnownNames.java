@@ -2,14 +2,14 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.NearestName;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Looks up the organisations, repositories, teams, services and accounts that occur in events.
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 public record KnownNames(ClickHouseClient clickhouse) {
 
-  /** Names each repository as the facts do. Of several clones, the lowest id stands for all. */
+  /** Names each repository as the facts do. Of several clones, the lowest id is used. */
   private static final String REPOSITORIES =
       """
       SELECT name, repo_id FROM (
@@ -30,14 +30,17 @@ public record KnownNames(ClickHouseClient clickhouse) {
       ORDER BY if(source = 'git', repo_id, 0) DESC, version
       """;
 
-  /** Organisations with an event. */
+  /** Returns the organisations that have an event. */
   public Set<String> organisations() {
     // Some events name no account and no repository, such as a ping or an incident.
-    return column(
-        Stream.of("events_by_hour", "accounts", "repositories", "deployment_reports")
-            .map(table -> "SELECT DISTINCT org FROM " + table)
-            .collect(Collectors.joining(" UNION DISTINCT ")),
-        "");
+    return names(
+        Sql.of(
+            """
+        SELECT DISTINCT org FROM events_by_hour
+        UNION DISTINCT SELECT DISTINCT org FROM accounts
+        UNION DISTINCT SELECT DISTINCT org FROM repositories
+        UNION DISTINCT SELECT DISTINCT org FROM deployment_reports
+        """));
   }
 
   /**
@@ -63,31 +66,52 @@ public record KnownNames(ClickHouseClient clickhouse) {
    */
   public Map<String, Long> repositories(String org) {
     Map<String, Long> repositories = new TreeMap<>();
-    for (JsonNode row : rows(REPOSITORIES, org)) {
+    for (JsonNode row : clickhouse.query(Sql.of(REPOSITORIES).bind("org", org)).path("data")) {
       repositories.put(row.get("name").asText(), row.get("repo_id").asLong());
     }
     return repositories;
   }
 
-  /** Teams, as the provider or the catalog names them. */
+  /**
+   * Returns the full name and the id of a repository.
+   *
+   * @param name may lack the owner if only one repository matches
+   * @throws ParameterException if the name is unknown
+   */
+  Map.Entry<String, Long> repository(String org, String name) {
+    Map<String, Long> ids = repositories(org);
+    List<String> matches = ids.keySet().stream().filter(full -> full.endsWith("/" + name)).toList();
+    String fullName =
+        matches.size() == 1 && !ids.containsKey(name)
+            ? matches.get(0)
+            : validate("repo", name, ids.keySet());
+    return Map.entry(fullName, ids.get(fullName));
+  }
+
+  /** Returns the teams, as the provider or the catalog names them. */
   public Set<String> teams(String org) {
-    return column("SELECT DISTINCT team FROM v_team_memberships WHERE org = {org:String}", org);
+    return names(
+        Sql.of("SELECT DISTINCT team FROM v_team_memberships WHERE org = {org:String}")
+            .bind("org", org));
   }
 
-  /** Services of a repository or a Jira project, and those with a deployment. */
+  /** Returns the services that have a repository, a Jira project or a deployment. */
   public Set<String> services(String org) {
-    return column(
-        "SELECT DISTINCT service FROM v_deployments WHERE org = {org:String} AND service <> ''"
-            + " UNION DISTINCT SELECT service FROM v_services WHERE org = {org:String}",
-        org);
+    String query =
+        """
+        SELECT DISTINCT service FROM v_deployments WHERE org = {org:String} AND service <> ''
+        UNION DISTINCT SELECT service FROM v_services WHERE org = {org:String}
+        """;
+    return names(Sql.of(query).bind("org", org));
   }
 
-  /** Accounts such as {@code github:octocat} and {@code github:583231}. */
+  /** Returns each account by login and by id, such as {@code github:ada} and {@code github:7}. */
   public Set<String> accounts(String org) {
-    return column(
-        "SELECT concat(source, ':', arrayJoin([login, account_id])) FROM v_accounts"
-            + " WHERE org = {org:String}",
-        org);
+    String query =
+        """
+        SELECT concat(source, ':', arrayJoin([login, account_id])) FROM v_accounts WHERE org = {org:String}
+        """;
+    return names(Sql.of(query).bind("org", org));
   }
 
   /**
@@ -95,33 +119,25 @@ public record KnownNames(ClickHouseClient clickhouse) {
    *
    * @param parameter the parameter's name in the error message, such as {@code team}
    * @return the name
-   * @throws ParameterException with the nearest known name if this one is unknown
+   * @throws ParameterException with the nearest known name if the name is unknown
    */
   public static String validate(String parameter, String name, Collection<String> known) {
     if (known.contains(name)) {
       return name;
     }
-    throw new ParameterException(
-        parameter
-            + " '"
-            + name
-            + "' is unknown"
-            + NearestName.of(name, known)
-                .map(near -> "; did you mean " + near + "?" + others(known))
-                .orElse("; there are none yet"));
+    boolean isShortList = known.size() > 1 && known.size() <= 12;
+    String choices = isShortList ? " Known: " + String.join(", ", known) : "";
+    String advice =
+        NearestName.of(name, known)
+            .map(nearest -> "did you mean " + nearest + "?" + choices)
+            .orElse("there are none yet");
+    throw new ParameterException("%s '%s' is unknown; %s".formatted(parameter, name, advice));
   }
 
-  private static String others(Collection<String> known) {
-    return known.size() > 1 && known.size() <= 12 ? " Known: " + String.join(", ", known) : "";
-  }
-
-  private Set<String> column(String sql, String org) {
+  /** Runs a query that selects one column, and returns its sorted values. */
+  public Set<String> names(Sql query) {
     Set<String> names = new TreeSet<>();
-    rows(sql, org).forEach(row -> names.add(row.elements().next().asText()));
+    clickhouse.query(query).path("data").forEach(row -> names.add(row.elements().next().asText()));
     return names;
-  }
-
-  private JsonNode rows(String sql, String org) {
-    return clickhouse.query(sql, Map.of("org", org)).path("data");
   }
 }

@@ -1,34 +1,30 @@
 package dev.hookline.reports.panel;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Durations;
 import java.time.DateTimeException;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.Period;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * The parameters of a panel query.
  *
- * @param org the organisation
- * @param repo its name; empty: all
- * @param repoId 0: all
- * @param team empty: all
- * @param service empty: all
- * @param from the start, inclusive
- * @param to the end, exclusive
- * @param period {@code day}, {@code week}, {@code month}, {@code quarter} or {@code year}
- * @param zone in which days begin
+ * @param repo the repository's name, or empty for all repositories
+ * @param repoId the repository's id, or 0 for all repositories
+ * @param team empty for all teams
+ * @param service empty for all services
+ * @param from the start of the range, inclusive
+ * @param to the end of the range, exclusive
+ * @param zone the time zone in which days begin
  */
 public record PanelFilter(
     String org,
@@ -38,13 +34,12 @@ public record PanelFilter(
     String service,
     Instant from,
     Instant to,
-    String period,
+    PeriodUnit period,
     ZoneId zone) {
 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ROOT);
 
-  private static final List<String> PERIODS = List.of("day", "week", "month", "quarter", "year");
   private static final Duration DEFAULT_SPAN = Duration.ofDays(90);
   private static final Instant MIN_TIME = Instant.parse("2000-01-01T00:00:00Z");
   private static final Instant MAX_TIME = Instant.parse("2100-01-01T00:00:00Z");
@@ -52,17 +47,9 @@ public record PanelFilter(
       ZoneId.getAvailableZoneIds().stream().filter(zone -> !zone.startsWith("SystemV/")).toList();
   private static final int MAX_PERIODS = 1_500;
 
-  /** Creates a filter for all services. */
-  public PanelFilter(
-      String org,
-      String repo,
-      long repoId,
-      String team,
-      Instant from,
-      Instant to,
-      String period,
-      ZoneId zone) {
-    this(org, repo, repoId, team, "", from, to, period, zone);
+  /** Returns a filter for a whole organisation, by week and in UTC. */
+  public static PanelFilter of(String org, Instant from, Instant to) {
+    return new PanelFilter(org, "", 0, "", "", from, to, PeriodUnit.WEEK, ZoneId.of("UTC"));
   }
 
   /**
@@ -74,48 +61,38 @@ public record PanelFilter(
    *     data
    */
   public static PanelFilter parse(Map<String, String> input, KnownNames names, Instant now) {
-    Function<String, Optional<String>> value =
-        name -> Optional.ofNullable(input.get(name)).filter(text -> !text.isEmpty());
-    String period = KnownNames.validate("period", value.apply("period").orElse("week"), PERIODS);
-    ZoneId zone = ZoneId.of(KnownNames.validate("tz", value.apply("tz").orElse("UTC"), ZONES));
-    Instant to = value.apply("to").map(text -> parseTime("to", text, now, zone)).orElse(now);
+    Map<String, String> values = new HashMap<>(input);
+    values.values().removeIf(String::isEmpty);
+    PeriodUnit period = PeriodUnit.parse(values.getOrDefault("period", "week"));
+    ZoneId zone = ZoneId.of(KnownNames.validate("tz", values.getOrDefault("tz", "UTC"), ZONES));
+    Instant to = values.containsKey("to") ? parseTime("to", values, now, zone) : now;
+    // By default, the first week of a chart is a whole week.
     Instant from =
-        value
-            .apply("from")
-            .map(text -> parseTime("from", text, now, zone))
-            // the first week of a chart is a whole one
-            .orElseGet(
-                () -> startOf("week", to.minus(DEFAULT_SPAN), zone).atStartOfDay(zone).toInstant());
+        values.containsKey("from")
+            ? parseTime("from", values, now, zone)
+            : PeriodUnit.WEEK.firstDay(to.minus(DEFAULT_SPAN), zone).atStartOfDay(zone).toInstant();
     if (!from.isBefore(to)) {
       throw new ParameterException("from must be before the end, " + to + "; got " + from);
     }
-    if (from.atZone(zone).plus(length(period).multipliedBy(MAX_PERIODS)).toInstant().isBefore(to)) {
+    if (from.atZone(zone).plus(period.length.multipliedBy(MAX_PERIODS)).toInstant().isBefore(to)) {
       throw new ParameterException(
           "period '%s' gives more than %d rows; choose a longer period or a shorter time"
               .formatted(period, MAX_PERIODS));
     }
-    String org = value.apply("org").orElseGet(names::onlyOrganisation);
-    Map<String, Long> repositories =
-        value.apply("repo").isEmpty() ? Map.of() : names.repositories(org);
-    String repo =
-        value.apply("repo").map(name -> repository(name, repositories.keySet())).orElse("");
-    String team =
-        value
-            .apply("team")
-            .map(name -> KnownNames.validate("team", name, names.teams(org)))
-            .orElse("");
-    String service =
-        value
-            .apply("service")
-            .map(name -> KnownNames.validate("service", name, names.services(org)))
-            .orElse("");
+    String org = values.containsKey("org") ? values.get("org") : names.onlyOrganisation();
+    Map.Entry<String, Long> repo =
+        values.containsKey("repo") ? names.repository(org, values.get("repo")) : Map.entry("", 0L);
+    String team = values.getOrDefault("team", "");
+    if (!team.isEmpty()) {
+      KnownNames.validate("team", team, names.teams(org));
+    }
+    String service = values.getOrDefault("service", "");
+    if (!service.isEmpty()) {
+      KnownNames.validate("service", service, names.services(org));
+    }
     PanelFilter filter =
-        new PanelFilter(
-            org, repo, repositories.getOrDefault(repo, 0L), team, service, from, to, period, zone);
-    return value
-        .apply("at")
-        .map(day -> filter.periodOf(parseTime("at", day, now, zone)))
-        .orElse(filter);
+        new PanelFilter(org, repo.getKey(), repo.getValue(), team, service, from, to, period, zone);
+    return values.containsKey("at") ? filter.periodOf(parseTime("at", values, now, zone)) : filter;
   }
 
   /** Drops the repository, the team or the service if the query has no parameter for it. */
@@ -135,10 +112,10 @@ public record PanelFilter(
 
   /** Narrows the range to one point of a chart. The first and last periods may be partial. */
   private PanelFilter periodOf(Instant at) {
-    LocalDate first = startOf(period, at, zone);
+    LocalDate first = period.firstDay(at, zone);
     Instant start = Collections.max(List.of(from, first.atStartOfDay(zone).toInstant()));
     Instant end =
-        Collections.min(List.of(to, first.plus(length(period)).atStartOfDay(zone).toInstant()));
+        Collections.min(List.of(to, first.plus(period.length).atStartOfDay(zone).toInstant()));
     if (!start.isBefore(end)) {
       throw new ParameterException(
           "at is outside the chosen time; choose a time that includes " + first);
@@ -148,56 +125,29 @@ public record PanelFilter(
 
   /** Returns the first day of each period, as internal_periods does. */
   List<LocalDate> periods() {
-    LocalDate last = startOf(period, to.minusMillis(1), zone);
-    return startOf(period, from, zone).datesUntil(last.plusDays(1), length(period)).toList();
+    LocalDate last = period.firstDay(to.minusMillis(1), zone);
+    return period.firstDay(from, zone).datesUntil(last.plusDays(1), period.length).toList();
   }
 
-  /** Returns this filter with the next longer period that gives at most so many, or with years. */
+  /** Returns this filter with a period that is long enough to give at most {@code max} periods. */
   PanelFilter withMaxPeriods(int max) {
-    if (period.equals("year") || periods().size() <= max) {
+    if (period == PeriodUnit.YEAR || periods().size() <= max) {
       return this;
     }
-    String longer = PERIODS.get(PERIODS.indexOf(period) + 1);
+    PeriodUnit longer = PeriodUnit.values()[period.ordinal() + 1];
     return new PanelFilter(org, repo, repoId, team, service, from, to, longer, zone)
         .withMaxPeriods(max);
   }
 
   /** Returns whether the last period has not ended. */
   boolean isRunning(Instant now) {
-    LocalDate end = startOf(period, to.minusMillis(1), zone).plus(length(period));
+    LocalDate end = period.firstDay(to.minusMillis(1), zone).plus(period.length);
     return now.isBefore(end.atStartOfDay(zone).toInstant());
   }
 
-  private static LocalDate startOf(String period, Instant at, ZoneId zone) {
-    LocalDate day = LocalDate.ofInstant(at, zone);
-    return switch (period) {
-      case "day" -> day;
-      case "week" -> day.with(DayOfWeek.MONDAY);
-      case "month" -> day.withDayOfMonth(1);
-      case "quarter" -> day.withDayOfMonth(1).with(day.getMonth().firstMonthOfQuarter());
-      default -> day.withDayOfYear(1);
-    };
-  }
-
-  private static Period length(String period) {
-    return switch (period) {
-      case "day" -> Period.ofDays(1);
-      case "week" -> Period.ofWeeks(1);
-      case "month" -> Period.ofMonths(1);
-      case "quarter" -> Period.ofMonths(3);
-      default -> Period.ofYears(1);
-    };
-  }
-
-  /** Resolves a repository name, whose owner is optional. */
-  private static String repository(String name, Set<String> known) {
-    List<String> found = known.stream().filter(full -> full.endsWith("/" + name)).toList();
-    return found.size() == 1 && !known.contains(name)
-        ? found.get(0)
-        : KnownNames.validate("repo", name, known);
-  }
-
-  private static Instant parseTime(String name, String text, Instant now, ZoneId zone) {
+  private static Instant parseTime(
+      String name, Map<String, String> values, Instant now, ZoneId zone) {
+    String text = values.get(name);
     Instant time;
     try {
       time =
@@ -214,45 +164,28 @@ public record PanelFilter(
     return time;
   }
 
-  /** The values of the panels' parameters. */
-  public Map<String, String> parameters() {
-    return Map.of(
-        "org",
-        org,
-        "repo_id",
-        Long.toString(repoId),
-        "team",
-        team,
-        "service",
-        service,
-        "from",
-        clickHouse(from),
-        "to",
-        clickHouse(to),
-        "period",
-        period,
-        "tz",
-        zone.getId());
+  /** Binds this filter to the parameters of a panel's or an explanation's query. */
+  public Sql bind(String query) {
+    return Sql.of(query)
+        .bind("org", org)
+        .bind("repo_id", repoId)
+        .bind("team", team)
+        .bind("service", service)
+        .bind("from", from)
+        .bind("to", to)
+        .bind("period", period.toString())
+        .bind("tz", zone.getId());
   }
 
-  /** One line such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
+  /** Returns one line, such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
   @Override
   public String toString() {
-    return org
-        + (repo.isEmpty() ? "" : ", " + repo)
-        + (team.isEmpty() ? "" : ", team " + team)
-        + (service.isEmpty() ? "" : ", service " + service)
-        + ", "
-        + DAY.format(from.atZone(zone))
-        + " to "
-        // the end is exclusive
-        + DAY.format(to.minusMillis(1).atZone(zone))
-        + " ("
-        + zone.getId()
-        + ")";
-  }
-
-  private static String clickHouse(Instant time) {
-    return String.format(Locale.ROOT, "%d.%03d", time.getEpochSecond(), time.getNano() / 1_000_000);
+    String scope =
+        org
+            + (repo.isEmpty() ? "" : ", " + repo)
+            + (team.isEmpty() ? "" : ", team " + team)
+            + (service.isEmpty() ? "" : ", service " + service);
+    String lastDay = DAY.format(to.minusMillis(1).atZone(zone));
+    return "%s, %s to %s (%s)".formatted(scope, DAY.format(from.atZone(zone)), lastDay, zone);
   }
 }

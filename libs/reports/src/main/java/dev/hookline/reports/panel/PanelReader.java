@@ -2,23 +2,21 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Queries panels, explanations, and the events of an object. Every method throws a {@link
- * ClickHouseException} if its query fails.
+ * dev.hookline.clients.clickhouse.ClickHouseException} if its query fails.
  */
 public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
 
-  // Both read unmerged rows: v_events would merge all events of the organisation first.
+  // Both queries read unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
       """
       SELECT event_time AS at, source, event_type, action, actor_login AS login, event_id, event_id AS payload
@@ -36,22 +34,23 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
       """;
 
   /** Runs a panel's query. */
-  public ResultTable panel(Panel panel, PanelFilter filter) {
-    boolean isOfGroups = panel.sql().contains("internal_dora_groups");
-    PanelFilter used = isOfGroups ? filter.withMaxPeriods(DoraTable.MAX_PERIODS) : filter;
-    JsonNode result = clickhouse.query(panel.sql(), used.parameters());
+  public ResultTable panel(Panel panel, PanelFilter requested) {
+    boolean isDoraTable = panel.sql().contains("internal_dora_groups");
+    PanelFilter filter = isDoraTable ? requested.withMaxPeriods(DoraTable.MAX_PERIODS) : requested;
+    JsonNode result = clickhouse.query(filter.bind(panel.sql()));
+    JsonNode data = result.path("data");
     Instant now = Instant.now();
     ResultTable table;
-    if (isOfGroups) {
-      table = DoraTable.of(result.at("/meta/0/name").asText(), result.path("data"), used, now);
+    if (isDoraTable) {
+      table = new DoraTable(result.at("/meta/0/name").asText(), filter, now).table(data);
     } else if (panel.name().equals("dora")) {
-      table = new DoraSummary(result.path("data"), used, now).table();
+      table = DoraSummary.of(data, filter, now).table();
     } else if (panel.chart() == Panel.Chart.VALUE) {
-      table = new Headlines(result, used, now).table();
+      table = new Headlines(data, filter, now).table();
     } else {
-      table = ResultTable.of(result, used, people);
+      table = ResultTable.of(result, filter, people);
     }
-    boolean running = panel.parameters().contains("period") && used.isRunning(now);
+    boolean running = panel.parameters().contains("period") && filter.isRunning(now);
     return new ResultTable(table.columns(), table.rows(), table.notes(), running);
   }
 
@@ -68,18 +67,20 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
    */
   public ExplanationResult explain(
       Explanation explanation, PanelFilter filter, String series, int limit) {
-    Map<String, String> parameters = new HashMap<>(filter.parameters());
-    parameters.put("series", series);
+    Sql total = filter.bind(explanation.totalSql()).bind("series", series);
+    Sql candidates =
+        filter.bind(explanation.candidatesSql()).bind("series", series).bind("limit", limit);
     ExplanationResult result =
         ExplanationResult.of(
             explanation,
             filter.reducedTo(explanation.parameters()),
             series,
-            clickhouse.query(explanation.totalSql(), parameters).at("/data/0"),
-            clickhouse.query(explanation.candidatesSql(limit), parameters).path("data"));
-    boolean isDora =
-        Arrays.stream(DoraMetric.values()).anyMatch(one -> one.explanation().equals(explanation));
-    return isDora && series.isEmpty() ? dora(filter).qualify(explanation.metric(), result) : result;
+            clickhouse.query(total).at("/data/0"),
+            clickhouse.query(candidates).path("data"));
+    return DoraMetric.of(explanation)
+        .filter(metric -> series.isEmpty())
+        .map(metric -> dora(filter).align(metric, result))
+        .orElse(result);
   }
 
   /**
@@ -88,23 +89,20 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
    * @param entity such as {@code pull_request:1234}
    */
   public ResultTable events(PanelFilter filter, String entity) {
-    return ResultTable.of(
-        clickhouse.query(EVENTS, Map.of("org", filter.org(), "entity", entity)), filter, people);
+    Sql query = Sql.of(EVENTS).bind("org", filter.org()).bind("entity", entity);
+    return ResultTable.of(clickhouse.query(query), filter, people);
   }
 
   /**
    * Returns an event's JSON; empty if there is no such event or its payload was too large to store.
    */
   public Optional<String> payload(String org, String source, String eventId) {
-    JsonNode result =
-        clickhouse.query(PAYLOAD, Map.of("org", org, "source", source, "event", eventId));
-    return Optional.ofNullable(result.at("/data/0/payload").textValue());
+    Sql query = Sql.of(PAYLOAD).bind("org", org).bind("source", source).bind("event", eventId);
+    return Optional.ofNullable(clickhouse.query(query).at("/data/0/payload").textValue());
   }
 
   private DoraSummary dora(PanelFilter filter) {
-    return new DoraSummary(
-        clickhouse.query(Panels.all().get("dora").sql(), filter.parameters()).path("data"),
-        filter,
-        Instant.now());
+    JsonNode rows = clickhouse.query(filter.bind(Panels.all().get("dora").sql())).path("data");
+    return DoraSummary.of(rows, filter, Instant.now());
   }
 }

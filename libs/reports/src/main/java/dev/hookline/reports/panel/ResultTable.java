@@ -39,11 +39,11 @@ public record ResultTable(
    * @param unit the unit of its numbers; null if it has none
    */
   public record Column(String name, String label, @Nullable ColumnUnit unit) {
-    static Column text(String name) {
+    public static Column text(String name) {
       return new Column(name, name, null);
     }
 
-    static Column number(String name) {
+    public static Column number(String name) {
       return new Column(name, name, ColumnUnit.NUMBER);
     }
   }
@@ -60,7 +60,7 @@ public record ResultTable(
         columns.add(
             new Column(
                 name,
-                name.equals("period_start") ? filter.period() : label(name),
+                name.equals("period_start") ? filter.period().toString() : label(name),
                 isNumber ? ColumnUnit.ofColumn(name) : null));
       }
     }
@@ -68,15 +68,18 @@ public record ResultTable(
     for (JsonNode row : result.path("data")) {
       rows.add(
           columns.stream()
-              .map(c -> Cell.of(row.get(c.name), types.get(c.name), c.unit, filter.zone()))
+              .map(
+                  column ->
+                      Cell.of(
+                          row.get(column.name), types.get(column.name), column.unit, filter.zone()))
               .toList());
     }
-    long all = result.at("/data/0").path(ALL_ROWS).asLong();
-    return all > rows.size()
+    long allRows = result.at("/data/0").path(ALL_ROWS).asLong();
+    return allRows > rows.size()
         ? new ResultTable(
             columns,
             rows,
-            List.of("Listed: " + rows.size() + " of " + Cell.count(all, "row") + "."))
+            List.of("Listed: " + rows.size() + " of " + Cell.count(allRows, "row") + "."))
         : new ResultTable(columns, rows);
   }
 

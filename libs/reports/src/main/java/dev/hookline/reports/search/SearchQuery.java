@@ -1,5 +1,11 @@
 package dev.hookline.reports.search;
 
+import static dev.hookline.reports.search.SearchTarget.DEPLOYMENTS;
+import static dev.hookline.reports.search.SearchTarget.DIRECT_COMMITS;
+import static dev.hookline.reports.search.SearchTarget.INCIDENTS;
+import static dev.hookline.reports.search.SearchTarget.ISSUES;
+import static dev.hookline.reports.search.SearchTarget.PULL_REQUESTS;
+
 import dev.hookline.reports.panel.ParameterException;
 import java.util.HashMap;
 import java.util.List;
@@ -8,27 +14,32 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a text asks for, as an SQL condition for each table. The text is only in the parameters.
- *
- * @param issueKey whether it is the key of an issue, such as SHOP-12
- * @param commits for direct commits, in {@code fact_changes}
+ * A search text, parsed into an SQL condition for each kind of object that can match. The
+ * conditions are fixed SQL: the text reaches ClickHouse only through the parameters.
  */
 record SearchQuery(
-    String text,
-    boolean issueKey,
-    String pullRequests,
-    String commits,
-    String issues,
-    String incidents,
-    String deployments,
-    Map<String, String> parameters) {
+    String text, Map<SearchTarget, String> conditions, Map<String, String> parameters) {
 
-  /** The condition for a table that need not be read. */
-  static final String NONE = "false";
+  static final String HAS_KEY = "issue_key = {key:String}";
 
-  static final int MAX_LENGTH = 200;
+  // In each of these conditions the first test is cheap, and spares most rows the second test.
+  private static final String KEY_IN_TITLE =
+      "positionCaseInsensitive(title, {key:String}) > 0 AND match(title, {word:String})";
+  private static final String HAS_NUMBER =
+      """
+      number = toUInt64OrZero({digits:String})
+          AND endsWith(lower(concat('/', repo_name, {number:String})), {name:String})""";
+  private static final String ISSUE_HAS_NUMBER =
+      "endsWith(issue_key, {number:String}) AND endsWith(lower(concat('/', issue_key)), {name:String})";
+  private static final String LINKS_NUMBER =
+      """
+      arrayExists(linked -> endsWith(linked, {number:String})
+          AND endsWith(lower(concat('/', linked)), {name:String}), issue_keys)""";
+
+  private static final int MAX_LENGTH = 200;
 
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
   private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z0-9_]{1,19}-\\d{1,10}");
@@ -67,8 +78,8 @@ record SearchQuery(
       term = jira.group(1);
     } else if (url.matches()) {
       if (!url.group(2).equals("commit")) {
-        boolean isRequest = url.group(2).matches("pull|merge_requests");
-        return ofNumber(text, url.group(1), url.group(3), isRequest, !isRequest);
+        boolean isPullRequest = url.group(2).matches("pull|merge_requests");
+        return ofNumber(text, url.group(1), url.group(3), isPullRequest, !isPullRequest);
       }
       term = url.group(3);
     }
@@ -79,74 +90,77 @@ record SearchQuery(
     return KEY.matcher(term).matches() ? ofKey(text, term) : ofWords(text, term);
   }
 
-  /** Returns whether it asks for this issue itself, and so finds all of its changes. */
-  boolean names(String issue) {
-    return parameters.containsKey("number") || issue.equals(parameters.get("key"));
+  /** Returns the searched issue key, such as SHOP-12; null if the text is not a key. */
+  @Nullable String issueKey() {
+    return parameters.get("key");
   }
 
-  /** The key must be a whole word of a title: SHOP-12 is not SHOP-123. */
+  /** Returns whether the text identifies this issue, so that all of its changes are found. */
+  boolean asksForIssue(String key) {
+    return parameters.containsKey("number") || key.equals(issueKey());
+  }
+
+  /** Matches a key, which must be a whole word in a title: SHOP-12 does not match SHOP-123. */
   private static SearchQuery ofKey(String text, String key) {
-    String upper = key.toUpperCase(Locale.ROOT);
-    String inTitle =
-        "(positionCaseInsensitive(title, {key:String}) > 0 AND match(title, {word:String}))";
-    String linked = "has(issue_keys, {key:String}) OR " + inTitle;
-    String named = "issue_key = {key:String} OR " + inTitle;
-    String word = "(?i)(^|[^a-z0-9])" + upper + "($|[^a-z0-9])";
-    return new SearchQuery(
-        text, true, linked, linked, named, named, NONE, Map.of("key", upper, "word", word));
+    String upperKey = key.toUpperCase(Locale.ROOT);
+    String word = "(?i)(^|[^a-z0-9])" + upperKey + "($|[^a-z0-9])";
+    return new SearchQuery(text, new HashMap<>(), Map.of("key", upperKey, "word", word))
+        .or("has(issue_keys, {key:String})", PULL_REQUESTS, DIRECT_COMMITS)
+        .or(HAS_KEY, ISSUES, INCIDENTS)
+        .or(KEY_IN_TITLE, PULL_REQUESTS, DIRECT_COMMITS, ISSUES, INCIDENTS);
   }
 
-  /** A repository may lack its owner, or be empty for any. */
+  /** Matches a number. The repository may lack its owner, or be empty for any repository. */
   private static SearchQuery ofNumber(
-      String text, String repository, String number, boolean isRequest, boolean isIssue) {
-    String suffix = (repository.isEmpty() ? "" : "/" + repository.toLowerCase(Locale.ROOT)) + "#";
-    // The first test is cheap, and spares most rows the second.
-    String names =
-        "(endsWith(%1$s, {number:String}) AND endsWith(lower(concat('/', %1$s)), {name:String}))";
-    String linked =
-        isIssue ? "arrayExists(key -> " + names.formatted("key") + ", issue_keys)" : NONE;
-    String request =
-        "(number = toUInt64OrZero({digits:String})"
-            + " AND endsWith(lower(concat('/', repo_name, {number:String})), {name:String}))";
-    String named = isIssue ? names.formatted("issue_key") : NONE;
-    return new SearchQuery(
-        text,
-        false,
-        isRequest ? request + " OR " + linked : linked,
-        linked,
-        named,
-        named,
-        NONE,
-        Map.of("digits", number, "number", "#" + number, "name", suffix + number));
+      String text, String repository, String number, boolean isPullRequest, boolean isIssue) {
+    String name =
+        (repository.isEmpty() ? "" : "/" + repository.toLowerCase(Locale.ROOT)) + "#" + number;
+    SearchQuery query =
+        new SearchQuery(
+            text, new HashMap<>(), Map.of("digits", number, "number", "#" + number, "name", name));
+    if (isPullRequest) {
+      query.or(HAS_NUMBER, PULL_REQUESTS);
+    }
+    if (isIssue) {
+      query.or(LINKS_NUMBER, PULL_REQUESTS, DIRECT_COMMITS).or(ISSUE_HAS_NUMBER, ISSUES, INCIDENTS);
+    }
+    return query;
   }
 
-  /** A word of hex digits may also be a commit, and one of digits a number or an id. */
+  /** Matches titles that have all words. A single word may also be a SHA, a number or an id. */
   private static SearchQuery ofWords(String text, String term) {
-    Map<String, String> parameters = new HashMap<>();
-    StringJoiner all = new StringJoiner(" AND ", "(", ")");
+    SearchQuery query = new SearchQuery(text, new HashMap<>(), new HashMap<>());
+    StringJoiner hasAllWords = new StringJoiner(" AND ");
     for (String word : List.of(term.split(" "))) {
-      String name = "word" + parameters.size();
-      parameters.put(name, word);
+      String name = "word" + query.parameters.size();
+      query.parameters.put(name, word);
       // The function for ASCII is much faster.
-      String encoding = word.matches("\\p{ASCII}+") ? "" : "UTF8";
-      all.add("positionCaseInsensitive" + encoding + "(title, {" + name + ":String}) > 0");
+      String function =
+          word.matches("\\p{ASCII}+") ? "positionCaseInsensitive" : "positionCaseInsensitiveUTF8";
+      hasAllWords.add("%s(title, {%s:String}) > 0".formatted(function, name));
     }
-    String title = all.toString();
-    String requests = title;
-    String commits = title;
-    String deployments = NONE;
+    query.or(hasAllWords.toString(), PULL_REQUESTS, DIRECT_COMMITS, ISSUES, INCIDENTS);
     Matcher hash = HASH.matcher(term);
     if (hash.matches()) {
-      parameters.put("sha", hash.group(1).toLowerCase(Locale.ROOT));
-      requests += " OR arrayExists(one -> startsWith(one, {sha:String}), commit_shas)";
-      commits += " OR startsWith(sha, {sha:String})";
-      // A report may name an abbreviated commit.
-      deployments = "startsWith(sha, {sha:String}) OR startsWith({sha:String}, sha)";
+      query.parameters.put("sha", hash.group(1).toLowerCase(Locale.ROOT));
+      query.or(
+          "arrayExists(commit -> startsWith(commit, {sha:String}), commit_shas)", PULL_REQUESTS);
+      query.or("startsWith(sha, {sha:String})", DIRECT_COMMITS, DEPLOYMENTS);
+      // A reported deployment may have an abbreviated SHA.
+      query.or("startsWith({sha:String}, sha)", DEPLOYMENTS);
     }
     if (term.matches("\\d{1,18}")) {
-      requests += " OR number = toUInt64({word0:String})";
-      deployments += " OR deployment_id = {word0:String}";
+      query.or("number = toUInt64({word0:String})", PULL_REQUESTS);
+      query.or("deployment_id = {word0:String}", DEPLOYMENTS);
     }
-    return new SearchQuery(text, false, requests, commits, title, title, deployments, parameters);
+    return query;
+  }
+
+  /** Adds an alternative condition for some kinds of objects. */
+  private SearchQuery or(String condition, SearchTarget... targets) {
+    for (SearchTarget target : targets) {
+      conditions.merge(target, condition, (earlier, added) -> earlier + " OR " + added);
+    }
+    return this;
   }
 }

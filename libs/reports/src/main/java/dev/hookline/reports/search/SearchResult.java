@@ -2,6 +2,7 @@ package dev.hookline.reports.search;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.hookline.reports.trace.ChangeState;
 import dev.hookline.reports.trace.LongestWait;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * What a search found, newest first. It names no person. Times are ISO 8601 in UTC.
  *
  * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
- * @param message a sentence that says why there is no change; null if there is one, or the other
- *     lists are the answer
+ * @param message says why no change was found; null if a change was found, or if the other lists
+ *     are the answer
  */
 public record SearchResult(
     String query,
@@ -31,9 +32,7 @@ public record SearchResult(
    *
    * @param key its change_key
    * @param name such as acme/shop#12 or acme/shop@0123abc
-   * @param state live, partly live, reverted, rolled back, merged, approved, in review, waiting for
-   *     review, draft or closed
-   * @param since when it got this state; null if that is unknown
+   * @param since when the change got this state; null if that is unknown
    * @param summary the state in words, with its services and times
    * @param revertedBy the key of its revert; null if there is none
    * @param longestWait null if no part of its lead time is known
@@ -45,7 +44,7 @@ public record SearchResult(
       String title,
       String url,
       List<String> issueKeys,
-      String state,
+      ChangeState state,
       @Nullable String since,
       String summary,
       List<Live> live,

@@ -2,9 +2,9 @@ package dev.hookline.reports.setup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.clients.Numbers;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.reports.setup.Evidence.Row;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.setup.Evidence.ObjectGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -22,7 +22,7 @@ final class Candidates {
   /**
    * A possible entry.
    *
-   * @param repositories those that it is about; empty for the whole organisation
+   * @param repositories the affected repositories; empty for the whole organisation
    */
   record Candidate(
       String title,
@@ -33,28 +33,26 @@ final class Candidates {
       CatalogEdit edit) {}
 
   /**
-   * What rows of several repositories have in common.
-   *
-   * @param before the words of the title before the count
-   * @param after the words after its noun
+   * What the groups of several repositories have in common. The title of the candidate is the
+   * prefix, the count with its noun, and the suffix.
    */
   private record Entry(
-      Likelihood likelihood, String before, String noun, String after, ObjectNode rule) {}
+      Likelihood likelihood, String prefix, String noun, String suffix, ObjectNode rule) {}
 
-  /** So that many workflows do not push the incidents off the list. */
+  /** Limits each kind, so that many workflows do not push the incidents off the list. */
   private static final int MAX_OF_A_KIND = 3;
 
   private final Evidence evidence;
-  private final ObjectNode present;
+  private final CatalogDocument applied;
   private final Catalog catalog;
   private final Set<String> deploying;
   private final Set<String> production;
   private final boolean hasIncidents;
 
-  Candidates(Evidence evidence, ObjectNode present) {
+  Candidates(Evidence evidence, CatalogDocument applied) {
     this.evidence = evidence;
-    this.present = present;
-    this.catalog = CatalogEdit.catalog(present);
+    this.applied = applied;
+    this.catalog = applied.catalog();
     this.deploying = evidence.deployingRepositories();
     this.production = evidence.productionEnvironments();
     this.hasIncidents = evidence.hasIncidents();
@@ -62,24 +60,22 @@ final class Candidates {
 
   /** Returns the candidates, the likeliest first. */
   List<Candidate> ranked() {
-    List<Candidate> all = new ArrayList<>();
-    all.addAll(best(evidence.environments(), this::environment));
-    all.addAll(best(evidence.jobs(), this::workflow));
-    all.addAll(best(evidence.workflows(), this::workflow));
-    all.addAll(best(evidence.releases(), this::release));
-    all.addAll(best(evidence.tags(), this::tag));
-    all.addAll(best(evidence.issues(), this::incident));
-    all.sort(order());
-    return all;
+    List<Candidate> candidates = new ArrayList<>();
+    candidates.addAll(best(evidence.environments(), this::environment));
+    candidates.addAll(best(evidence.jobs(), this::workflow));
+    candidates.addAll(best(evidence.workflows(), this::workflow));
+    candidates.addAll(best(evidence.releases(), this::release));
+    candidates.addAll(best(evidence.tags(), this::tag));
+    candidates.addAll(best(evidence.issues(), this::incident));
+    candidates.sort(
+        Comparator.comparing(Candidate::likelihood)
+            .thenComparingLong(candidate -> -candidate.count()));
+    return candidates;
   }
 
-  private static Comparator<Candidate> order() {
-    return Comparator.comparing(Candidate::likelihood).thenComparingLong(one -> -one.count());
-  }
-
-  private List<Candidate> best(List<Row> rows, Function<Row, Entry> entryOf) {
-    Map<Entry, List<Row>> groups = new LinkedHashMap<>();
-    for (Row row : rows) {
+  private List<Candidate> best(List<ObjectGroup> rows, Function<ObjectGroup, Entry> entryOf) {
+    Map<Entry, List<ObjectGroup>> groups = new LinkedHashMap<>();
+    for (ObjectGroup row : rows) {
       Entry entry = entryOf.apply(row);
       if (entry.likelihood() != Likelihood.NONE) {
         groups.computeIfAbsent(entry, unused -> new ArrayList<>()).add(row);
@@ -87,41 +83,43 @@ final class Candidates {
     }
     return groups.entrySet().stream()
         .sorted(
-            Comparator.comparing((Map.Entry<Entry, List<Row>> one) -> one.getKey().likelihood())
-                .thenComparingLong(one -> -count(one.getKey(), one.getValue())))
+            Comparator.comparing(
+                    (Map.Entry<Entry, List<ObjectGroup>> group) -> group.getKey().likelihood())
+                .thenComparingLong(group -> -count(group.getKey(), group.getValue())))
         .limit(MAX_OF_A_KIND)
-        .map(one -> candidate(one.getKey(), one.getValue()))
+        .map(group -> candidate(group.getKey(), group.getValue()))
         .toList();
   }
 
-  private static long count(Entry entry, List<Row> rows) {
-    return rows.stream().mapToLong(entry.rule().has("branch") ? Row::onBranch : Row::count).sum();
+  private static long count(Entry entry, List<ObjectGroup> rows) {
+    return rows.stream()
+        .mapToLong(entry.rule().has("branch") ? ObjectGroup::onBranch : ObjectGroup::count)
+        .sum();
   }
 
-  private Candidate candidate(Entry entry, List<Row> rows) {
+  private Candidate candidate(Entry entry, List<ObjectGroup> rows) {
     Set<String> repositories = new TreeSet<>();
     rows.forEach(row -> repositories.add(row.repository()));
-    Row first = rows.get(0);
+    ObjectGroup first = rows.get(0);
     CatalogEdit edit;
     if (entry.rule().has("by")) {
-      edit = CatalogEdit.addRule(present, entry.rule(), repositories, deploying);
+      edit = CatalogEdit.addRule(applied, entry.rule(), repositories, deploying);
     } else if (first.detail().isEmpty()) {
-      edit = CatalogEdit.addEnvironment(present, first.name(), production);
+      edit = CatalogEdit.addEnvironment(applied, first.name(), production);
     } else {
-      edit = CatalogEdit.addIncidents(present, first.detail(), first.name());
+      edit = CatalogEdit.addIncidents(applied, first.detail(), first.name());
     }
     long count = count(entry, rows);
-    String noun = entry.noun() + (count == 1 ? "" : "s");
     return new Candidate(
-        entry.before() + Numbers.count((double) count) + " " + noun + entry.after(),
+        entry.prefix() + Cell.count(count, entry.noun()) + entry.suffix(),
         entry.likelihood(),
         count,
-        rows.stream().map(Row::lastDay).max(String::compareTo).orElseThrow(),
+        rows.stream().map(ObjectGroup::lastDay).max(String::compareTo).orElseThrow(),
         repositories.contains("") ? Set.of() : repositories,
         edit);
   }
 
-  private Entry workflow(Row row) {
+  private Entry workflow(ObjectGroup row) {
     ObjectNode rule = rule("workflow").put("name", row.name());
     String subject = "Workflow " + row.name();
     Likelihood likelihood = Likelihood.ofWorkflow(row.name());
@@ -130,7 +128,7 @@ final class Candidates {
       subject = "Job " + row.detail() + " of workflow " + row.name();
       likelihood = Likelihood.ofJob(row.name(), row.detail());
     }
-    // Otherwise tags or release branches start it, and a few manual runs must not hide those.
+    // If few runs are on the default branch, tags or release branches start the workflow.
     boolean isOnBranch = row.onBranch() * 5 >= row.count();
     if (isOnBranch) {
       rule.put("branch", row.branch());
@@ -139,34 +137,36 @@ final class Candidates {
       likelihood = Likelihood.NONE;
     }
     return new Entry(
-        inRepository(row, likelihood, Catalog.By.WORKFLOW, old -> old.name().equals(row.name())),
+        adjustForRepository(
+            row, likelihood, Catalog.By.WORKFLOW, existing -> existing.name().equals(row.name())),
         subject + " succeeded ",
         "time",
         isOnBranch ? " on " + row.branch() : "",
         rule);
   }
 
-  private Entry release(Row row) {
-    Likelihood likelihood = inRepository(row, Likelihood.MEDIUM, Catalog.By.RELEASE, old -> true);
+  private Entry release(ObjectGroup row) {
+    Likelihood likelihood =
+        adjustForRepository(row, Likelihood.MEDIUM, Catalog.By.RELEASE, existing -> true);
     return new Entry(likelihood, "", "published release", "", rule("release"));
   }
 
-  private Entry tag(Row row) {
+  private Entry tag(ObjectGroup row) {
     String pattern = row.name().isEmpty() && row.example().contains(".") ? "*.*" : row.name() + "*";
-    boolean isUnfit = row.count() < 2 || Likelihood.ofEnvironment(row.name()) == Likelihood.NONE;
+    boolean isUnlikely = row.count() < 2 || Likelihood.ofEnvironment(row.name()) == Likelihood.NONE;
     return new Entry(
-        inRepository(
+        adjustForRepository(
             row,
-            isUnfit ? Likelihood.NONE : Likelihood.LOW,
+            isUnlikely ? Likelihood.NONE : Likelihood.LOW,
             Catalog.By.TAG,
-            old -> old.pattern().isEmpty() || old.pattern().equals(pattern)),
+            existing -> existing.pattern().isEmpty() || existing.pattern().equals(pattern)),
         "",
         "tag",
         " match " + pattern,
         rule("tag").put("pattern", pattern));
   }
 
-  private Entry environment(Row row) {
+  private Entry environment(ObjectGroup row) {
     Likelihood likelihood = Likelihood.ofEnvironment(row.name());
     if (row.name().isEmpty() || catalog.production().contains(lower(row.name()))) {
       likelihood = Likelihood.NONE;
@@ -179,7 +179,7 @@ final class Candidates {
         JsonNodeFactory.instance.objectNode());
   }
 
-  private Entry incident(Row row) {
+  private Entry incident(ObjectGroup row) {
     boolean isLabel = row.detail().equals("labels");
     List<String> listed = isLabel ? catalog.incidents().labels() : catalog.incidents().types();
     Likelihood likelihood = Likelihood.ofIssue(row.name());
@@ -194,9 +194,9 @@ final class Candidates {
         JsonNodeFactory.instance.objectNode());
   }
 
-  /** Drops what a rule of the repository names already. */
-  private Likelihood inRepository(
-      Row row, Likelihood likelihood, Catalog.By by, Predicate<Catalog.Rule> isSame) {
+  /** Returns NONE if the repository has such a rule, and a lower likelihood if it deploys. */
+  private Likelihood adjustForRepository(
+      ObjectGroup row, Likelihood likelihood, Catalog.By by, Predicate<Catalog.Rule> isSame) {
     if (row.repository().isEmpty()
         || catalog.rulesFor(row.repository()).stream()
             .anyMatch(rule -> rule.by() == by && isSame.test(rule))) {

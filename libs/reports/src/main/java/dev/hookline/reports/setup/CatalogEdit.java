@@ -1,7 +1,5 @@
 package dev.hookline.reports.setup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -9,102 +7,91 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import java.util.Collection;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
 
 /**
- * A new value for one key of a catalog. It keeps what counts now, also by default.
+ * A new value for one key of the applied catalog. Whatever counts now, even by default, still
+ * counts after the edit.
  *
- * @param present the applied catalog, as the table stores it
- * @param key {@code deployments}, {@code production} or {@code incidents}; none of them has people
+ * @param key {@code deployments}, {@code production} or {@code incidents}; none of these has people
  */
-record CatalogEdit(ObjectNode present, String key, JsonNode value) {
+record CatalogEdit(CatalogDocument applied, String key, JsonNode value) {
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** Parses a stored catalog. */
-  static ObjectNode parse(String document) {
-    try {
-      return JSON.readValue(document, ObjectNode.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the catalog is not JSON; apply it again", e);
-    }
-  }
-
-  static Catalog catalog(ObjectNode document) {
-    return Catalog.of(JSON.convertValue(document, new TypeReference<Map<String, Object>>() {}));
-  }
 
   /**
    * Adds a rule for each repository.
    *
-   * @param deploying repositories with deployments. A rule that names one replaces the general
-   *     rules there, so these are repeated for it
+   * @param deploying the repositories that have deployments. A rule for a repository replaces the
+   *     general rules there, so the edit repeats the general rules for that repository
    */
   static CatalogEdit addRule(
-      ObjectNode present, ObjectNode rule, Set<String> repositories, Set<String> deploying) {
+      CatalogDocument applied, ObjectNode rule, Set<String> repositories, Set<String> deploying) {
     ArrayNode rules = JSON.createArrayNode();
-    ArrayNode general = JSON.createArrayNode();
-    for (JsonNode old : present.path("deployments")) {
-      rules.add(old);
-      if (old.path("repository").asText().isEmpty()) {
-        general.add(old);
+    ArrayNode generalRules = JSON.createArrayNode();
+    for (JsonNode existing : applied.json().path("deployments")) {
+      rules.add(existing);
+      if (existing.path("repository").asText().isEmpty()) {
+        generalRules.add(existing);
       }
     }
-    if (general.isEmpty()) {
-      general.addObject().put("by", "deployment_status");
+    if (generalRules.isEmpty()) {
+      generalRules.addObject().put("by", "deployment_status");
     }
     for (String repository : repositories) {
-      boolean isNamed =
+      boolean hasOwnRules =
           rules.findValuesAsText("repository").stream().anyMatch(repository::equalsIgnoreCase);
-      if (!isNamed && deploying.contains(repository)) {
-        general.forEach(
-            old -> rules.add(((ObjectNode) old).deepCopy().put("repository", repository)));
+      if (!hasOwnRules && deploying.contains(repository)) {
+        generalRules.forEach(
+            existing ->
+                rules.add(((ObjectNode) existing).deepCopy().put("repository", repository)));
       }
       rules.add(rule.deepCopy().put("repository", repository));
     }
-    return new CatalogEdit(present, "deployments", rules);
+    return new CatalogEdit(applied, "deployments", rules);
   }
 
   /**
    * Adds a production environment.
    *
-   * @param byDefault those that count without a list, which a list would switch off
+   * @param byDefault the environments that count without a list, and would stop counting with a
+   *     list
    */
-  static CatalogEdit addEnvironment(ObjectNode present, String name, Set<String> byDefault) {
+  static CatalogEdit addEnvironment(CatalogDocument applied, String name, Set<String> byDefault) {
     return new CatalogEdit(
-        present, "production", extended(present.path("production"), byDefault, name));
+        applied, "production", extended(applied.json().path("production"), byDefault, name));
   }
 
   /** Adds a name to the {@code labels} or {@code types} of incidents. */
-  static CatalogEdit addIncidents(ObjectNode present, String list, String name) {
+  static CatalogEdit addIncidents(CatalogDocument applied, String list, String name) {
     ObjectNode incidents =
-        present.get("incidents") instanceof ObjectNode old
-            ? old.deepCopy()
+        applied.json().get("incidents") instanceof ObjectNode existing
+            ? existing.deepCopy()
             : JSON.createObjectNode();
     Catalog.Incidents defaults = Catalog.DEFAULT.incidents();
     Collection<String> byDefault = list.equals("labels") ? defaults.labels() : defaults.types();
     incidents.set(list, extended(incidents.path(list), byDefault, name));
-    return new CatalogEdit(present, "incidents", incidents);
+    return new CatalogEdit(applied, "incidents", incidents);
   }
 
   private static JsonNode extended(JsonNode list, Collection<String> byDefault, String name) {
     Set<String> names = new LinkedHashSet<>(list.isEmpty() ? byDefault : Set.of());
-    list.forEach(old -> names.add(old.asText()));
+    list.forEach(existing -> names.add(existing.asText()));
     names.add(name);
     return JSON.valueToTree(names);
   }
 
   /** Returns the catalog after the edit. */
   Catalog result() {
-    ObjectNode edited = present.deepCopy();
-    edited.set(key, value);
-    return catalog(edited);
+    return applied.with(key, value).catalog();
   }
 
-  /** Returns the key as YAML. Without a present catalog it is a whole file. */
-  String yaml(String org) {
+  /** Returns the key as YAML. If no catalog is applied, returns a whole file. */
+  String yaml() {
     StringBuilder yaml =
-        new StringBuilder(present.isEmpty() ? "organisation: " + YamlText.of(org) + "\n" : "");
+        new StringBuilder(
+            applied.json().isEmpty()
+                ? "organisation: " + YamlText.of(applied.organisation()) + "\n"
+                : "");
     if (key.equals("deployments")) {
       yaml.append("deployments:");
       value.forEach(rule -> yaml.append("\n  - ").append(YamlText.of(rule)));
@@ -116,10 +103,10 @@ record CatalogEdit(ObjectNode present, String key, JsonNode value) {
 
   /** Says where the YAML goes. */
   String instruction() {
-    if (present.isEmpty()) {
+    if (applied.json().isEmpty()) {
       return "Save this as catalog.yaml:";
     }
-    return present.has(key)
+    return applied.json().has(key)
         ? "Replace '" + key + "' in your catalog with this:"
         : "Add this to your catalog:";
   }

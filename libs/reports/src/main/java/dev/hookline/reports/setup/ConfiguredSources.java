@@ -22,18 +22,18 @@ public final class ConfiguredSources {
   private final URI settings;
   private volatile boolean isFailing;
   private volatile long failedAt;
-  private volatile Map<String, Set<String>> last = Map.of();
+  private volatile Map<String, Set<String>> lastSources = Map.of();
 
   /** Takes the address of the gateway's admin port. */
   public ConfiguredSources(URI admin) {
     settings = URI.create(admin + "/settings");
   }
 
-  /** Returns the sources by organisation. While the gateway is down, its last answer stands. */
+  /** Returns the sources by organisation. While the gateway is down, returns its last response. */
   public Map<String, Set<String>> read() {
     // A gateway that hangs must not slow down every page.
     if (isFailing && System.nanoTime() - failedAt < 5 * TIMEOUT.toNanos()) {
-      return last;
+      return lastSources;
     }
     try {
       Http.Response response = Http.get(settings, TIMEOUT);
@@ -46,13 +46,13 @@ public final class ConfiguredSources {
             .computeIfAbsent(secret.path("org").asText(), org -> new TreeSet<>())
             .add(secret.path("source").asText());
       }
-      last = sources;
+      lastSources = sources;
       isFailing = false;
     } catch (IOException e) {
       LOG.debug("Cannot read {}", settings, e);
       failedAt = System.nanoTime();
       isFailing = true;
     }
-    return last;
+    return lastSources;
   }
 }

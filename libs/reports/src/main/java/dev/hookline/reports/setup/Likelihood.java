@@ -8,7 +8,7 @@ enum Likelihood {
   HIGH,
   MEDIUM,
   LOW,
-  /** The name says nothing either way. */
+  /** The name gives no hint. */
   UNKNOWN,
   /** Never suggested. */
   NONE;
@@ -16,7 +16,7 @@ enum Likelihood {
   private static final Pattern DEPLOY = words("deploy\\w*|deliver\\w*|roll ?out|ship|promote|cd");
   private static final Pattern RELEASE = words("release|publish");
   private static final Pattern PRODUCTION = words("(?<!pre |non )(prod|production|prd|live)");
-  private static final Pattern ELSEWHERE =
+  private static final Pattern NON_PRODUCTION =
       words(
           "staging|stage|stg|previews?|dev|develop\\w*|qa|uat|sandbox|review|pr|docs|nightly"
               + "|(pre|non) ?prod\\w*|(to|deploy) test\\w*");
@@ -33,37 +33,44 @@ enum Likelihood {
 
   /** Rates the name of a workflow or a job. */
   static Likelihood ofWorkflow(String name) {
-    boolean isProduction = has(PRODUCTION, name);
-    if (has(CHORE, name) || (has(ELSEWHERE, name) && !isProduction)) {
+    boolean isProduction = hasWord(PRODUCTION, name);
+    if (hasWord(CHORE, name) || (hasWord(NON_PRODUCTION, name) && !isProduction)) {
       return NONE;
-    } else if (has(DEPLOY, name)) {
-      return has(CHECK, name) ? MEDIUM : HIGH;
-    } else if (has(RELEASE, name)) {
-      return has(CHECK, name) ? LOW : MEDIUM;
+    } else if (hasWord(DEPLOY, name)) {
+      return hasWord(CHECK, name) ? MEDIUM : HIGH;
+    } else if (hasWord(RELEASE, name)) {
+      return hasWord(CHECK, name) ? LOW : MEDIUM;
     }
-    return has(CHECK, name) ? NONE : isProduction ? HIGH : UNKNOWN;
+    if (hasWord(CHECK, name)) {
+      return NONE;
+    }
+    return isProduction ? HIGH : UNKNOWN;
   }
 
-  /** Rates a job. It must say itself that it deploys, but its workflow may say where to. */
+  /** Rates a job. Its own name must suggest a deployment, but the workflow may name the target. */
   static Likelihood ofJob(String workflow, String job) {
-    Likelihood own = ofWorkflow(job);
-    boolean isElsewhere = has(ELSEWHERE, workflow) && !has(PRODUCTION, workflow + " " + job);
-    return own == UNKNOWN || isElsewhere ? NONE : own;
+    Likelihood ofJobName = ofWorkflow(job);
+    boolean isNonProduction =
+        hasWord(NON_PRODUCTION, workflow) && !hasWord(PRODUCTION, workflow + " " + job);
+    return ofJobName == UNKNOWN || isNonProduction ? NONE : ofJobName;
   }
 
   static Likelihood ofEnvironment(String name) {
-    if (has(ELSEWHERE, name) || has(CHECK, name)) {
+    if (hasWord(NON_PRODUCTION, name) || hasWord(CHECK, name)) {
       return NONE;
     }
-    return has(PRODUCTION, name) ? HIGH : MEDIUM;
+    return hasWord(PRODUCTION, name) ? HIGH : MEDIUM;
   }
 
   /** Rates the label or type of an issue. */
   static Likelihood ofIssue(String name) {
-    if (has(INCIDENT, name)) {
+    if (hasWord(INCIDENT, name)) {
       return MEDIUM;
     }
-    return has(URGENT, name) ? LOW : name.equalsIgnoreCase("bug") ? UNKNOWN : NONE;
+    if (hasWord(URGENT, name)) {
+      return LOW;
+    }
+    return name.equalsIgnoreCase("bug") ? UNKNOWN : NONE;
   }
 
   /** Returns the likelihood in a repository that has deployments already. */
@@ -78,8 +85,8 @@ enum Likelihood {
     return Pattern.compile("\\b(" + alternatives + ")\\b");
   }
 
-  /** Splits deployProd, deploy_prod and sev1 into words. */
-  private static boolean has(Pattern words, String name) {
+  /** Returns whether a name has one of the words. Splits deployProd, deploy_prod and sev1. */
+  private static boolean hasWord(Pattern words, String name) {
     String spaced =
         name.replaceAll("(?<=[a-z])(?=[A-Z])|(?<=\\d)(?=\\D)|(?<=\\D)(?=\\d)", " ")
             .replaceAll("[^A-Za-z0-9]+", " ");

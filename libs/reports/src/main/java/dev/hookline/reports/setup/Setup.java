@@ -3,6 +3,7 @@ package dev.hookline.reports.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,28 +11,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Which events of an organisation have ever arrived, and which numbers lack which. It names no
- * person.
+ * Which events of an organisation have ever arrived, and which metrics lack the events they need.
+ * It names no person.
  *
- * @param sources those with events
- * @param steps how to connect each of the others, the configured ones first
+ * @param sources the sources that have events
+ * @param steps how to connect each remaining source, configured sources first
  */
 public record Setup(List<MetricState> metrics, List<SourceState> sources, List<Step> steps) {
 
   /**
-   * A group of numbers.
+   * A group of metrics.
    *
-   * @param advice what it lacks; empty if it has data
+   * @param advice what the group lacks; empty if it has data
    */
   public record MetricState(String title, String advice) {}
 
   /**
    * A source with events.
    *
-   * @param note a limit to know of; may be empty
+   * @param note a limitation of the source; may be empty
    */
   public record SourceState(String name, String title, String note, List<KindState> kinds) {}
 
@@ -39,8 +39,8 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
    * A kind of events.
    *
    * @param events how many are stored, formatted
-   * @param last when the last one was received, in UTC; empty if none was
-   * @param advice what to do; empty if some have arrived
+   * @param last when the last event was received, in UTC; empty if no event was
+   * @param advice what to do; empty if events have arrived
    */
   public record KindState(
       String title, String neededFor, String events, String last, String advice) {}
@@ -53,7 +53,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
    */
   public record Step(String title, String about, String command, boolean isConfigured) {}
 
-  // The first table counts each event once. Only the second knows when it was received.
+  // The first table counts each event once. Only the second table knows when an event was received.
   private static final String EVENTS =
       """
       SELECT source, event_type, sum(n) AS total,
@@ -67,10 +67,18 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       GROUP BY source, event_type ORDER BY total DESC LIMIT 500 BY source
       """;
 
-  private static final String METRICS =
-      Stream.of(MetricGroup.values())
-          .map(MetricGroup::column)
-          .collect(Collectors.joining(", ", "SELECT ", ""));
+  /** Has a column for each {@link MetricGroup}, which is 1 if the group has data. */
+  private static final String HAS_DATA =
+      """
+      SELECT
+        EXISTS (SELECT 1 FROM v_deployments WHERE org = {org:String} AND counted) AS FREQUENCY,
+        EXISTS (SELECT 1 FROM v_changes WHERE org = {org:String} AND counted) AS LEAD_TIME,
+        EXISTS (SELECT 1 FROM internal_failure_signs WHERE org = {org:String}) AS FAILURES,
+        EXISTS (SELECT 1 FROM v_reviews WHERE org = {org:String}) AS REVIEWS,
+        EXISTS (SELECT 1 FROM v_workflow_runs WHERE org = {org:String}) AS CI,
+        EXISTS (SELECT 1 FROM v_issues WHERE org = {org:String}) AS ISSUES,
+        EXISTS (SELECT 1 FROM v_team_memberships WHERE org = {org:String}) AS TEAMS
+      """;
 
   /**
    * Reads the state of an organisation.
@@ -80,17 +88,17 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
   public static Setup read(ClickHouseClient clickhouse, String org, Set<String> configured) {
     Map<String, List<JsonNode>> events =
         clickhouse
-            .query(EVENTS, Map.of("org", org))
+            .query(Sql.of(EVENTS).bind("org", org))
             .path("data")
             .valueStream()
             .collect(Collectors.groupingBy(row -> row.get("source").asText()));
-    List<Source> all = new ArrayList<>(Source.ALL);
-    Set<String> others = new TreeSet<>(events.keySet());
-    all.forEach(source -> others.remove(source.name()));
-    others.forEach(name -> all.add(Source.other(name)));
+    List<SourceGuide> sources = new ArrayList<>(SourceGuide.ALL);
+    Set<String> unknownSources = new TreeSet<>(events.keySet());
+    sources.forEach(source -> unknownSources.remove(source.name()));
+    unknownSources.forEach(name -> sources.add(SourceGuide.other(name)));
 
     Setup setup = new Setup(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-    for (Source source : all) {
+    for (SourceGuide source : sources) {
       if (events.containsKey(source.name())) {
         setup.sources.add(state(source, events.get(source.name()), org));
       } else {
@@ -103,9 +111,9 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       }
     }
     setup.steps.sort(Comparator.comparing(step -> !step.isConfigured()));
-    JsonNode found = clickhouse.query(METRICS, Map.of("org", org)).at("/data/0");
+    JsonNode groups = clickhouse.query(Sql.of(HAS_DATA).bind("org", org)).at("/data/0");
     for (MetricGroup metric : MetricGroup.values()) {
-      boolean hasData = found.path(metric.name()).asInt() > 0;
+      boolean hasData = groups.path(metric.name()).asBoolean();
       setup.metrics.add(new MetricState(metric.title, hasData ? "" : advice(metric, events)));
     }
     return setup;
@@ -113,12 +121,12 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
 
   private static String advice(MetricGroup metric, Map<String, List<JsonNode>> events) {
     StringBuilder advice = new StringBuilder(metric.advice);
-    for (Source source : Source.ALL) {
+    for (SourceGuide source : SourceGuide.ALL) {
       List<JsonNode> rows = events.getOrDefault(source.name(), List.of());
       List<String> missing =
           source.kinds().stream()
-              .filter(kind -> kind.neededFor().contains(metric) && of(kind, rows).isEmpty())
-              .map(Source.Kind::title)
+              .filter(kind -> kind.neededFor().contains(metric) && rowsOf(kind, rows).isEmpty())
+              .map(SourceGuide.Kind::title)
               .toList();
       if (!rows.isEmpty() && !missing.isEmpty()) {
         advice.append(
@@ -128,18 +136,18 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
     return advice.toString();
   }
 
-  private static SourceState state(Source source, List<JsonNode> rows, String org) {
+  private static SourceState state(SourceGuide source, List<JsonNode> rows, String org) {
     List<KindState> kinds = new ArrayList<>();
-    List<JsonNode> rest = new ArrayList<>(rows);
-    for (Source.Kind kind : source.kinds()) {
-      List<JsonNode> own = of(kind, rows);
-      rest.removeAll(own);
+    List<JsonNode> remainingRows = new ArrayList<>(rows);
+    for (SourceGuide.Kind kind : source.kinds()) {
+      List<JsonNode> ownRows = rowsOf(kind, rows);
+      remainingRows.removeAll(ownRows);
       String neededFor =
           kind.neededFor().stream().map(metric -> metric.title).collect(Collectors.joining(", "));
-      kinds.add(state(kind.title(), neededFor, own, kind.advice().replace("ORG", org)));
+      kinds.add(state(kind.title(), neededFor, ownRows, kind.advice().replace("ORG", org)));
     }
-    if (!rest.isEmpty()) {
-      kinds.add(state("Other events", "", rest, ""));
+    if (!remainingRows.isEmpty()) {
+      kinds.add(state("Other events", "", remainingRows, ""));
     }
     return new SourceState(source.name(), source.title(), source.note(), kinds);
   }
@@ -154,7 +162,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
         rows.isEmpty() ? advice : "");
   }
 
-  private static List<JsonNode> of(Source.Kind kind, List<JsonNode> rows) {
+  private static List<JsonNode> rowsOf(SourceGuide.Kind kind, List<JsonNode> rows) {
     return rows.stream()
         .filter(row -> row.get("event_type").asText().matches(kind.types()))
         .toList();

@@ -1,7 +1,5 @@
 package dev.hookline.reports.setup;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.facts.catalog.Catalog;
@@ -10,6 +8,7 @@ import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ResultTable;
+import dev.hookline.reports.panel.ResultTable.Column;
 import dev.hookline.reports.setup.Candidates.Candidate;
 import dev.hookline.schema.ColumnUnit;
 import java.io.UncheckedIOException;
@@ -18,9 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +31,15 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
   private static final int MAX_SUGGESTIONS = 8;
   private static final int MAX_NAMED_REPOSITORIES = 3;
 
+  private static final List<Column> COLUMNS =
+      List.of(
+          Column.text("number"),
+          Column.number("now"),
+          new Column("then", "with this entry", ColumnUnit.NUMBER));
+
   private record Preview(Set<String> repositories, List<Cell> cells) {}
 
-  /** Creates one that fits the 256 MiB of the console and of a command. */
+  /** Creates a suggester that fits the 256 MiB heap of the console and of a command. */
   public Suggester(ClickHouseClient clickhouse) {
     this(
         clickhouse,
@@ -50,35 +53,37 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
   }
 
   /**
-   * Returns the likeliest entries first. Each stands alone: its numbers include no other.
+   * Returns the likeliest entries first. Each entry is previewed without the other entries.
    *
-   * @param filter only its organisation and its time apply
+   * @param filter only its organisation and its range apply
    * @throws ClickHouseException if the objects cannot be counted
    */
   public List<Suggestion> suggest(PanelFilter filter) {
-    ObjectNode present = CatalogEdit.parse(catalog(filter.org()));
-    List<Candidate> candidates =
-        new Candidates(new Evidence(clickhouse.withTimeout(timeout), filter), present).ranked();
+    CatalogDocument applied = CatalogDocument.read(filter.org(), catalog(filter.org()));
+    Evidence evidence = new Evidence(clickhouse.withTimeout(timeout), filter);
+    List<Candidate> candidates = new Candidates(evidence, applied).ranked();
     FactPreview facts = new FactPreview(clickhouse, filter.org(), maxBytes, timeout);
-    Map<Set<String>, Preview> now = new HashMap<>();
-    Catalog catalog = CatalogEdit.catalog(present);
+    Map<Set<String>, Preview> currentPreviews = new HashMap<>();
     List<Suggestion> suggestions = new ArrayList<>();
     for (Candidate candidate : candidates) {
-      if (suggestions.size() < MAX_SUGGESTIONS) {
-        Set<String> names = candidate.repositories();
-        try {
-          Preview before = now.computeIfAbsent(names, key -> preview(facts, catalog, key, filter));
-          Preview after = preview(facts, candidate.edit().result(), names, filter);
-          compare(before, after)
-              .ifPresent(
-                  table ->
-                      suggestions.add(
-                          suggestion(candidate, filter, after.repositories, table, "")));
-        } catch (FactPreview.LimitException e) {
-          suggestions.add(unknown(candidate, filter, e.getMessage()));
-        } catch (ClickHouseException | UncheckedIOException e) {
-          suggestions.add(unknown(candidate, filter, "ClickHouse did not send the history"));
+      if (suggestions.size() == MAX_SUGGESTIONS) {
+        break;
+      }
+      try {
+        Preview current =
+            currentPreviews.computeIfAbsent(
+                candidate.repositories(),
+                names -> preview(facts, applied.catalog(), names, filter));
+        Preview edited =
+            preview(facts, candidate.edit().result(), candidate.repositories(), filter);
+        ResultTable table = compare(current, edited);
+        if (!current.equals(edited) && !table.rows().isEmpty()) {
+          suggestions.add(suggestion(candidate, edited.repositories, table, ""));
         }
+      } catch (FactPreview.LimitException e) {
+        suggestions.add(withoutPreview(candidate, e.getMessage()));
+      } catch (ClickHouseException | UncheckedIOException e) {
+        suggestions.add(withoutPreview(candidate, "ClickHouse did not send the history"));
       }
     }
     return suggestions;
@@ -86,44 +91,31 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
 
   private static Preview preview(
       FactPreview facts, Catalog catalog, Set<String> repositories, PanelFilter filter) {
-    Tally tally = new Tally(filter);
-    Set<String> covered = facts.compute(catalog, repositories, tally);
-    return new Preview(repositories.isEmpty() ? Set.of() : covered, tally.cells());
+    PreviewMetrics metrics = new PreviewMetrics(filter);
+    Set<String> covered = facts.compute(catalog, repositories, metrics);
+    return new Preview(repositories.isEmpty() ? Set.of() : covered, metrics.cells());
   }
 
-  /** Leaves out the numbers that stay zero or unknown, and an entry that changes none. */
-  private static Optional<ResultTable> compare(Preview before, Preview after) {
-    List<ResultTable.Column> columns =
-        List.of(
-            new ResultTable.Column("number", "number", null),
-            new ResultTable.Column("now", "now", ColumnUnit.NUMBER),
-            new ResultTable.Column("then", "with this entry", ColumnUnit.NUMBER));
-    List<List<Cell>> rows =
-        IntStream.range(0, Tally.TITLES.size())
-            .filter(
-                i ->
-                    before.cells.get(i).value().asDouble() + after.cells.get(i).value().asDouble()
-                        > 0)
-            .mapToObj(
-                i ->
-                    List.of(
-                        new Cell(TextNode.valueOf(Tally.TITLES.get(i)), Tally.TITLES.get(i)),
-                        before.cells.get(i),
-                        after.cells.get(i)))
-            .toList();
-    return before.equals(after) || rows.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new ResultTable(columns, rows));
+  /** Lists both values of each metric, unless both are zero or unknown. */
+  private static ResultTable compare(Preview current, Preview edited) {
+    List<List<Cell>> rows = new ArrayList<>();
+    for (int i = 0; i < PreviewMetrics.TITLES.size(); i++) {
+      if (current.cells.get(i).value().asDouble() + edited.cells.get(i).value().asDouble() > 0) {
+        rows.add(
+            List.of(
+                Cell.of(PreviewMetrics.TITLES.get(i)), current.cells.get(i), edited.cells.get(i)));
+      }
+    }
+    return new ResultTable(COLUMNS, rows);
   }
 
-  private static Suggestion unknown(Candidate candidate, PanelFilter filter, String reason) {
-    String why = "The numbers are unknown: " + reason + ". Apply the entry to see them.";
-    return suggestion(candidate, filter, candidate.repositories(), null, why);
+  private static Suggestion withoutPreview(Candidate candidate, String reason) {
+    String whyUnknown = "The numbers are unknown: " + reason + ". Apply the entry to see them.";
+    return suggestion(candidate, candidate.repositories(), null, whyUnknown);
   }
 
   private static Suggestion suggestion(
       Candidate candidate,
-      PanelFilter filter,
       Set<String> repositories,
       @Nullable ResultTable numbers,
       String whyUnknown) {
@@ -144,7 +136,7 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
         numbers,
         whyUnknown,
         edit.instruction(),
-        edit.yaml(filter.org()));
+        edit.yaml());
   }
 
   private static String describe(Set<String> repositories) {

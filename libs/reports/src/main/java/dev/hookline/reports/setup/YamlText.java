@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Formats JSON as one line of YAML, with quotes only where needed. */
-public final class YamlText {
+final class YamlText {
 
   private static final Pattern PLAIN =
       Pattern.compile(
           "(?!(?i:null|true|false)$)[A-Za-z][\\w./@-]*+(:[\\w./@-]++)*+( [\\w./@-]++)*+");
 
-  /** JSON leaves these as they are. YAML rejects or folds some, and a reader sees none. */
+  /** Invisible characters, which JSON does not escape. YAML rejects or folds some of them. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{C}\\p{Z}&&[^ ]]");
 
   private YamlText() {}
 
-  /** Writes a text, or an array or object of them. */
-  public static String of(JsonNode node) {
+  /** Formats a string, or an array or object of strings. */
+  static String of(JsonNode node) {
     List<String> parts = new ArrayList<>();
     if (node.isArray()) {
       node.forEach(element -> parts.add(of(element)));
@@ -32,8 +32,8 @@ public final class YamlText {
     return of(node.asText());
   }
 
-  /** Writes any text so that a YAML parser reads it back unchanged. */
-  public static String of(String text) {
+  /** Formats any string so that a YAML parser reads it back unchanged. */
+  static String of(String text) {
     return PLAIN.matcher(text).matches()
         ? text
         : INVISIBLE

@@ -1,4 +1,7 @@
-/** Finds what an organisation's numbers lack, for the page Setup and {@code catalog suggest}. */
+/**
+ * Finds the data that an organisation's metrics lack, for the page Setup and {@code catalog
+ * suggest}.
+ */
 @NullMarked
 package dev.hookline.reports.setup;
 

@@ -1,37 +1,38 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Status;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
 /** The page of a pull request or a direct commit: is it live, and where did it wait longest? */
-record ChangePage(ChangeRecords records, Words words, PeopleVisibility people) {
-
-  /** Its status, and the first half of the answer. */
-  private record State(String status, String level, String clause) {}
+record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility people) {
 
   TracePage page() {
-    ResultRow any = records.any();
-    List<Wait> waits = ChangeWaits.of(records, words.now());
+    ChangeStatus status = records.status();
+    ResultRow row = status.row();
+    List<Wait> waits = ChangeWaits.of(status, wording.now());
     Wait longest = ChangeWaits.longest(waits);
-    State state = records.change().exists() ? mergedState() : unmergedState();
+    // The page says first where the change is missing, even if the change was reverted.
+    ChangeState state = status.isPartlyLive() ? ChangeState.PARTLY_LIVE : status.state();
+    boolean awaitsNoService = state == ChangeState.MERGED && status.pendingServices().isEmpty();
     return new TracePage(
-        Words.changeName(any),
-        any.text("title"),
-        new Status(state.status, state.level),
-        state.clause + waitClause(longest) + ".",
-        Words.url(any),
-        records.request().exists() ? "pull_request:" + any.text("id") : "",
-        properties(),
-        new ChangeTimeline(records, words).draw(waits, longest),
+        Wording.changeName(row),
+        row.text("title"),
+        awaitsNoService ? new Status("Merged", "") : state.tag(),
+        stateClause(state, status) + waitClause(longest) + ".",
+        Wording.url(row),
+        status.pullRequest().exists() ? "pull_request:" + row.text("id") : "",
+        properties(row, status.pullRequest()),
+        new ChangeTimeline(records, wording).draw(waits, longest),
         records.incidents().isEmpty()
             ? List.of()
-            : List.of(new Items(words).incidents(records.incidents(), "")));
+            : List.of(new ListItems(wording).incidents(records.incidents(), "")));
   }
 
   private static String waitClause(Wait longest) {
@@ -44,113 +45,84 @@ record ChangePage(ChangeRecords records, Words words, PeopleVisibility people) {
         : "; it waited longest %s, %s".formatted(longest.phrase(), duration);
   }
 
-  private State unmergedState() {
-    ResultRow request = records.request();
-    Instant closedAt = records.endedAt();
-    if (closedAt != null) {
-      return new State("Closed", "", "Not live: closed without a merge on " + words.time(closedAt));
-    }
-    if (request.is("draft")) {
-      return new State("Draft", "", "Not live: it is a draft");
-    }
-    if (request.time("approved_at") != null) {
-      return new State("Approved", "", "Not live: approved, but not merged yet");
-    }
-    return request.time("first_review_at") == null
-        ? new State("Waiting for review", "", "Not live: open, and not reviewed yet")
-        : new State("In review", "", "Not live: reviewed, but not approved yet");
+  private String stateClause(ChangeState state, ChangeStatus status) {
+    return switch (state) {
+      case DRAFT -> "Not live: it is a draft";
+      case WAITING_FOR_REVIEW -> "Not live: open, and not reviewed yet";
+      case IN_REVIEW -> "Not live: reviewed, but not approved yet";
+      case APPROVED -> "Not live: approved, but not merged yet";
+      case CLOSED -> "Not live: closed without a merge on " + wording.time(status.endedAt());
+      case MERGED -> mergedClause(status);
+      case PARTLY_LIVE ->
+          liveClause(status)
+              + listIfAny(", but not yet in ", status.pendingServices())
+              + listIfAny(", and no longer in ", status.rolledBackServices());
+      case LIVE -> liveClause(status);
+      case ROLLED_BACK -> "Not live: it was deployed, and then rolled back";
+      case REVERTED -> {
+        String time = wording.time(status.change().time("reverted_at"));
+        yield status.liveServices().isEmpty()
+            ? "Not live: reverted on " + time
+            : liveClause(status) + ", although a revert was merged on " + time;
+      }
+    };
   }
 
-  private State mergedState() {
-    ResultRow change = records.change();
-    List<String> live = change.texts("live_services");
-    List<String> pending = change.texts("pending_services");
-    Instant revertedAt = change.time("reverted_at");
-    String merged =
-        (records.request().exists() ? "merged on " : "pushed on ")
-            + words.time(change.firstTime("merged_at"));
-    if (live.isEmpty()) {
-      if (revertedAt != null) {
-        return new State("Reverted", "bad", "Not live: reverted on " + words.time(revertedAt));
-      }
-      if (!records.deployments().isEmpty()) {
-        return new State("Rolled back", "bad", "Not live: it was deployed, and then rolled back");
-      }
-      return pending.isEmpty()
-          ? new State(
-              "Merged",
-              "",
-              "Not known to be live: " + merged + ", but in no known production deployment")
-          : new State(
-              "Not live yet",
-              "warning",
-              "Not live yet: " + merged + ", but not deployed to " + Words.names(pending));
-    }
-    String clause =
-        "Live in "
-            + Words.names(live)
-            + records.deployments().stream()
-                .filter(one -> live.contains(one.text("service")))
-                .map(one -> one.firstTime("succeeded_at", "created_at"))
-                .max(Comparator.naturalOrder())
-                .map(since -> " since " + words.time(since))
-                .orElse("");
-    List<String> withdrawn =
-        records.deployments().stream()
-            .map(one -> one.text("service"))
-            .filter(one -> !live.contains(one))
-            .toList();
-    if (!pending.isEmpty() || !withdrawn.isEmpty()) {
-      return new State(
-          "Partly live",
-          "warning",
-          clause
-              + (pending.isEmpty() ? "" : ", but not yet in " + Words.names(pending))
-              + (withdrawn.isEmpty() ? "" : ", and no longer in " + Words.names(withdrawn)));
-    }
-    return revertedAt == null
-        ? new State("Live", "good", clause)
-        : new State(
-            "Reverted",
-            "bad",
-            clause + ", although a revert was merged on " + words.time(revertedAt));
+  private String mergedClause(ChangeStatus status) {
+    String merged = status.mergeVerb() + " on " + wording.time(status.change().time("merged_at"));
+    return status.pendingServices().isEmpty()
+        ? "Not known to be live: " + merged + ", but in no known production deployment"
+        : "Not live yet: " + merged + listIfAny(", but not deployed to ", status.pendingServices());
   }
 
-  private List<Property> properties() {
-    ResultRow any = records.any();
-    ResultRow request = records.request();
-    Long lead = any.number("lead_seconds");
-    String assistant = any.text("assistant");
+  private String liveClause(ChangeStatus status) {
+    return "Live in "
+        + Wording.names(status.liveServices())
+        + status.liveDeployments().stream()
+            .map(deployment -> deployment.time("live_at"))
+            .max(Comparator.naturalOrder())
+            .map(since -> " since " + wording.time(since))
+            .orElse("");
+  }
+
+  private static String listIfAny(String prefix, List<String> services) {
+    return services.isEmpty() ? "" : prefix + Wording.names(services);
+  }
+
+  private List<Property> properties(ResultRow row, ResultRow pullRequest) {
+    String leadTime = Numbers.duration((double) row.number("lead_seconds"));
     return List.of(
         Property.of(
-            "Lead time",
-            lead == null ? "" : Numbers.duration((double) lead) + " to its first deployment"),
-        Property.of("In the metrics", Words.counted(any)),
-        Property.linking("Tickets", "issue", any.texts("issue_keys")),
-        Property.of("Services", String.join(", ", any.texts("services"))),
-        Property.of("Author", author()),
-        Property.linking("Teams", "team", any.texts("teams")),
-        Property.of(
-            "AI assistance",
-            !any.text("author_kind").equals("human")
-                ? ""
-                : assistant.isEmpty()
-                    ? "None named in its commits"
-                    : "Assisted by " + assistant + ", as a commit message or the description says"),
+            "Lead time", row.has("lead_seconds") ? leadTime + " to its first deployment" : ""),
+        Property.of("In the metrics", Wording.counted(row)),
+        Property.linking("Tickets", "issue", row.texts("issue_keys")),
+        Property.of("Services", String.join(", ", row.texts("services"))),
+        Property.of("Author", author(row)),
+        Property.linking("Teams", "team", row.texts("teams")),
+        Property.of("AI assistance", assistance(row)),
         Property.of(
             "Branch",
-            // Many teams start a branch with its author, as in ada/fix-prices.
-            people != PeopleVisibility.VISIBLE || request.text("head_ref").isEmpty()
+            // Many teams start a branch name with the author, as in ada/fix-prices.
+            people != PeopleVisibility.VISIBLE || pullRequest.text("head_ref").isEmpty()
                 ? ""
-                : request.text("head_ref") + " → " + request.text("base_ref")),
-        Property.of("Size", size()),
-        Property.of("Commit", Words.shortSha(any.text("sha"))));
+                : pullRequest.text("head_ref") + " → " + pullRequest.text("base_ref")),
+        Property.of("Size", size(pullRequest)),
+        Property.of("Commit", Wording.shortSha(row.text("sha"))));
   }
 
-  private String author() {
-    String login = people == PeopleVisibility.VISIBLE ? records.any().text("author_login") : "";
+  private static String assistance(ResultRow row) {
+    if (!row.text("author_kind").equals("human")) {
+      return "";
+    }
+    return row.text("assistant").isEmpty()
+        ? "None named in its commits"
+        : "Assisted by " + row.text("assistant") + ", as a commit message or the description says";
+  }
+
+  private String author(ResultRow row) {
+    String login = people == PeopleVisibility.VISIBLE ? row.text("author_login") : "";
     String kind =
-        switch (records.any().text("author_kind")) {
+        switch (row.text("author_kind")) {
           case "bot" -> "A bot";
           case "agent" -> "A coding agent";
           default -> "";
@@ -158,13 +130,11 @@ record ChangePage(ChangeRecords records, Words words, PeopleVisibility people) {
     return kind + (kind.isEmpty() || login.isEmpty() ? "" : ": ") + login;
   }
 
-  private String size() {
-    ResultRow request = records.request();
-    Long files = request.number("changed_files");
-    return files == null || request.number("additions") == null
-        ? ""
-        : "+%s −%s in %s"
-            .formatted(
-                request.text("additions"), request.text("deletions"), Words.count(files, "file"));
+  private static String size(ResultRow pullRequest) {
+    String files = Cell.count(pullRequest.number("changed_files"), "file");
+    return pullRequest.has("changed_files") && pullRequest.has("additions")
+        ? "+%s −%s in %s"
+            .formatted(pullRequest.text("additions"), pullRequest.text("deletions"), files)
+        : "";
   }
 }

@@ -1,97 +1,59 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.query.AsyncQuery;
+import dev.hookline.reports.query.ResultRow;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * All facts about one change.
+ * All facts that the page of one change shows.
  *
- * @param change does not exist before the merge
- * @param request does not exist for a direct commit
- * @param revert the change that reverted it, if that has a row
- * @param starts when its tickets went into progress
- * @param logins of the reviewers; empty if people are hidden
+ * @param revert the change that reverted this change; may be missing
+ * @param ticketStarts the transitions of the tickets into progress
+ * @param reviewerLogins by person; empty if people are hidden
  */
 record ChangeRecords(
-    ResultRow change,
-    ResultRow request,
+    ChangeStatus status,
     ResultRow revert,
     List<ResultRow> tickets,
-    List<ResultRow> starts,
+    List<ResultRow> ticketStarts,
     List<ResultRow> reviews,
-    Map<String, String> logins,
+    Map<String, String> reviewerLogins,
     List<ResultRow> runs,
-    List<ResultRow> deployments,
     List<ResultRow> incidents) {
 
+  /** Reads the facts with concurrent queries. Returns nothing for an unknown key. */
   static Optional<ChangeRecords> read(
-      FactRows facts, String key, PeopleVisibility people, Instant now) {
-    Pending<ResultRow> requested = Pending.start(() -> facts.pullRequest(key));
+      FactQueries facts, String key, PeopleVisibility people, Instant now) {
+    var pullRequestQuery = AsyncQuery.start(() -> facts.pullRequest(key));
     ResultRow change = facts.change(key);
-    ResultRow request = requested.get();
-    ResultRow any = change.exists() ? change : request;
-    if (!any.exists()) {
+    ResultRow pullRequest = pullRequestQuery.get();
+    ChangeStatus undeployed = new ChangeStatus(change, pullRequest, List.of());
+    ResultRow row = undeployed.row();
+    if (!row.exists()) {
       return Optional.empty();
     }
-    var tickets = Pending.start(() -> facts.tickets(any.texts("issue_keys")));
-    var starts = tickets.then(facts::startsOf);
-    var deployments = Pending.start(() -> facts.deploymentsOf(change));
+    var tickets = AsyncQuery.start(() -> facts.tickets(row.texts("issue_keys")));
+    var ticketStarts = tickets.then(facts::startsOf);
+    var deployments = AsyncQuery.start(() -> facts.deploymentsOf(change));
     var incidents = deployments.then(facts::incidentsOf);
-    Pending<List<ResultRow>> reviews =
-        Pending.start(() -> request.exists() ? facts.reviewsOf(request) : List.of());
-    Pending<Map<String, String>> logins =
-        reviews.then(
-            rows ->
-                people == PeopleVisibility.VISIBLE
-                    ? facts.loginsOf(rows, any.text("source"))
-                    : Map.of());
-    Instant closedAt = request.time("closed_at");
-    List<ResultRow> runs =
-        facts.runsOf(change, request, startOf(change, request), closedAt == null ? now : closedAt);
-    String revert = change.text("reverted_by");
+    var reviews = AsyncQuery.start(() -> facts.reviewsOf(pullRequest));
+    boolean showsPeople = people == PeopleVisibility.VISIBLE;
+    var logins =
+        reviews.then(rows -> facts.loginsOf(showsPeople ? rows : List.of(), row.text("source")));
+    List<ResultRow> runs = facts.runsOf(undeployed, now);
     return Optional.of(
         new ChangeRecords(
-            change,
-            request,
-            revert.isEmpty() ? ResultRow.NONE : facts.change(revert),
+            new ChangeStatus(change, pullRequest, deployments.get()),
+            facts.change(change.text("reverted_by")),
             tickets.get(),
-            starts.get(),
+            ticketStarts.get(),
             reviews.get(),
             logins.get(),
             runs,
-            deployments.get(),
             incidents.get()));
-  }
-
-  /** Returns a row with the columns that changes and pull requests share. */
-  ResultRow any() {
-    return change.exists() ? change : request;
-  }
-
-  /** Returns the start of the lead time. */
-  Instant startedAt() {
-    return startOf(change, request);
-  }
-
-  /** Returns when it was merged, pushed or closed; null while it is open. */
-  @Nullable Instant endedAt() {
-    if (change.exists()) {
-      return change.time("merged_at");
-    }
-    return request.text("state").equals("open")
-        ? null
-        : request.firstTime("closed_at", "created_at");
-  }
-
-  private static Instant startOf(ResultRow change, ResultRow request) {
-    ResultRow row = request.exists() ? request : change;
-    String latest = request.exists() ? "created_at" : "merged_at";
-    return Collections.min(
-        List.of(row.firstTime("first_commit_at", latest), row.firstTime(latest)));
   }
 }

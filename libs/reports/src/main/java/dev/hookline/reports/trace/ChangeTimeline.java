@@ -1,134 +1,108 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TimelineBuilder.Period;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 
 /** The timeline of a change, from its tickets to its failures and its revert. */
 final class ChangeTimeline {
-  /** The steps list this many of the first, and of the last, reviews and runs. */
-  private static final int LISTED_AT_EACH_END = 5;
-
-  private static final Set<String> FAILED_RUNS = Set.of("failure", "timed_out", "startup_failure");
-  private static final Map<String, String> REVIEWS =
-      Map.of(
-          "approved",
-          "Approved",
-          "changes_requested",
-          "Changes requested",
-          "dismissed",
-          "Review, later dismissed");
-
   private final ChangeRecords records;
-  private final Words words;
+  private final ChangeStatus status;
+  private final Wording wording;
   private final TimelineBuilder timeline;
 
-  private record Mark(Period period, Label label) {}
-
-  ChangeTimeline(ChangeRecords records, Words words) {
+  ChangeTimeline(ChangeRecords records, Wording wording) {
     this.records = records;
-    this.words = words;
-    this.timeline = new TimelineBuilder(words);
+    this.status = records.status();
+    this.wording = wording;
+    this.timeline = new TimelineBuilder(wording);
   }
 
   TimelineBuilder.Drawing draw(List<Wait> waits, Wait longest) {
     records.tickets().forEach(this::addTicket);
     addOpening();
-    waits.stream()
-        .filter(wait -> !wait.kind().equals("deploy"))
-        .forEach(wait -> addWait(wait, longest));
-    addMarks("reviews", "Reviews", "review", records.reviews(), this::review);
-    addMarks("runs", "CI runs", "CI run", records.runs(), this::run);
-    boolean isRequest = records.request().exists();
-    timeline.addStep(
-        records.endedAt(),
-        !isRequest ? "Pushed" : records.change().exists() ? "Merged" : "Closed without a merge");
-    waits.stream()
-        .filter(wait -> wait.kind().equals("deploy"))
-        .forEach(wait -> addWait(wait, longest));
-    for (ResultRow deployment : records.deployments()) {
+    waits.stream().filter(wait -> !wait.isDeployment()).forEach(wait -> addWait(wait, longest));
+    ActivityLanes activities = new ActivityLanes(timeline, wording);
+    activities.addReviews(records.reviews(), records.reviewerLogins());
+    activities.addRuns(records.runs());
+    String outcome = status.change().exists() ? "Merged" : "Closed without a merge";
+    timeline.addStep(status.endedAt(), status.pullRequest().exists() ? outcome : "Pushed");
+    waits.stream().filter(Wait::isDeployment).forEach(wait -> addWait(wait, longest));
+    for (ResultRow deployment : status.deployments()) {
       Label label =
           new Label(
               "Deployed to " + deployment.text("service"),
               deployment.text("environment"),
-              Items.link(deployment));
-      timeline.addStep(deployment.time("succeeded_at"), "good", label);
+              ListItems.link(deployment));
+      timeline.addStep(deployment.timeOrNull("succeeded_at"), "good", label);
     }
-    Failures.addIncidentSteps(timeline, records.incidents());
-    records.deployments().forEach(deployment -> Failures.addTo(timeline, deployment));
+    FailureSteps.addIncidentSteps(timeline, records.incidents());
+    status.deployments().forEach(deployment -> FailureSteps.addTo(timeline, deployment));
     addRevert();
     for (ResultRow ticket : records.tickets()) {
-      timeline.addStep(ticket.time("resolved_at"), "", ticketStep(ticket, "resolved"));
+      timeline.addStep(ticket.timeOrNull("resolved_at"), "", ticketStep(ticket, "resolved"));
     }
     if (records.tickets().stream()
         .anyMatch(
-            one ->
-                Words.seconds(one.firstTime("created_at"), records.startedAt())
+            ticket ->
+                Wording.seconds(ticket.time("created_at"), status.startedAt())
                     > longest.seconds())) {
       timeline.addNote("The ticket's time is longer still, but the lead time starts with coding.");
     }
-    addDoubts(waits);
+    addWarnings(waits);
     return timeline.draw();
   }
 
   private void addTicket(ResultRow ticket) {
     String key = ticket.text("issue_key");
-    Instant created = ticket.firstTime("created_at");
-    Instant work = records.startedAt();
+    String link = "issue:" + key;
+    Instant created = ticket.time("created_at");
+    Instant codingStart = status.startedAt();
     Instant started =
-        records.starts().stream()
+        records.ticketStarts().stream()
             .filter(start -> start.text("issue_key").equals(key))
-            .map(start -> start.firstTime("at"))
+            .map(start -> start.time("at"))
             .findFirst()
             .orElse(null);
-    timeline.addStep(
-        created, "", new Label(key + " created", ticket.text("title"), "issue:" + key));
+    timeline.addStep(created, "", new Label(key + " created", ticket.text("title"), link));
     timeline.addStep(started, "", ticketStep(ticket, "in progress"));
-    if (started != null && started.isAfter(created) && started.isBefore(work)) {
+    if (started != null && started.isAfter(created) && started.isBefore(codingStart)) {
+      Label notStarted = new Label(key + " not started", "created → in progress", link);
+      Label inProgress = new Label(key + " in progress", "in progress → coding", link);
+      timeline.addWait("ticket", notStarted, created, started);
+      timeline.addWait("ticket", inProgress, started, codingStart);
+    } else if (created.isBefore(codingStart)) {
       timeline.addWait(
-          "ticket",
-          new Label(key + " not started", "created → in progress", "issue:" + key),
-          created,
-          started);
-      timeline.addWait(
-          "ticket",
-          new Label(key + " in progress", "in progress → coding", "issue:" + key),
-          started,
-          work);
-    } else if (created.isBefore(work)) {
-      timeline.addWait(
-          "ticket", new Label("Ticket " + key, "created → coding", "issue:" + key), created, work);
+          "ticket", new Label("Ticket " + key, "created → coding", link), created, codingStart);
     }
   }
 
-  private static Label ticketStep(ResultRow ticket, String what) {
+  private static Label ticketStep(ResultRow ticket, String event) {
     return new Label(
-        ticket.text("issue_key") + " " + what, "", "issue:" + ticket.text("issue_key"));
+        ticket.text("issue_key") + " " + event, "", "issue:" + ticket.text("issue_key"));
   }
 
   private void addOpening() {
-    ResultRow request = records.request();
+    ResultRow pullRequest = status.pullRequest();
     timeline.addStep(
-        records.any().time("first_commit_at"),
-        request.exists() ? "First commit" : "Commit written");
-    Instant opened = request.time("created_at");
-    Instant ready = request.time("ready_at");
+        status.row().timeOrNull("first_commit_at"),
+        pullRequest.exists() ? "First commit" : "Commit written");
+    Instant opened = pullRequest.timeOrNull("created_at");
+    Instant ready = pullRequest.timeOrNull("ready_at");
     if (opened != null && opened.equals(ready)) {
       timeline.addStep(opened, "Opened, ready for review");
     } else {
       timeline.addStep(opened, "Opened as a draft");
       timeline.addStep(ready, "Ready for review");
     }
-    Instant reviewed = request.time("first_review_at");
+    Instant reviewed = pullRequest.timeOrNull("first_review_at");
     if (reviewed != null
-        && records.reviews().stream().noneMatch(one -> reviewed.equals(one.time("submitted_at")))) {
+        && records.reviews().stream()
+            .noneMatch(review -> reviewed.equals(review.timeOrNull("submitted_at")))) {
       timeline.addStep(reviewed, "First review comment");
     }
   }
@@ -144,134 +118,47 @@ final class ChangeTimeline {
         List.of(timeline.period(wait.from(), wait.to())));
   }
 
-  private void addMarks(
-      String kind,
-      String name,
-      String noun,
-      List<ResultRow> rows,
-      Function<ResultRow, Mark> toMark) {
-    if (rows.isEmpty()) {
-      return;
-    }
-    List<Mark> marks = rows.stream().map(toMark).toList();
-    long total = ResultRow.total(rows);
-    String detail =
-        kind.equals("runs")
-            ? tally(marks, "good", "passed", "bad", "failed")
-            : tally(marks, "good", "approved", "warning", "asked for changes");
-    timeline.addLane(
-        kind,
-        new Label(name, detail, ""),
-        Numbers.count((double) total),
-        false,
-        marks.stream().map(Mark::period).toList());
-    for (int i = 0; i < marks.size(); i++) {
-      if (i < LISTED_AT_EACH_END || i >= marks.size() - LISTED_AT_EACH_END) {
-        timeline.addStep(
-            marks.get(i).period.from(), marks.get(i).period.level(), marks.get(i).label);
-      }
-    }
-    if (total > 2 * LISTED_AT_EACH_END) {
-      timeline.addNote(
-          "The steps leave out %s of %s."
-                  .formatted(
-                      Numbers.count((double) (total - 2 * LISTED_AT_EACH_END)),
-                      Words.count(total, noun))
-              + (total > marks.size()
-                  ? " Only the first " + marks.size() + " are drawn and tallied."
-                  : ""));
-    }
-  }
-
-  private static String tally(
-      List<Mark> marks, String level, String word, String otherLevel, String otherWord) {
-    return String.join(
-        ", ",
-        List.of(Map.entry(level, word), Map.entry(otherLevel, otherWord)).stream()
-            .map(
-                one ->
-                    marks.stream().filter(mark -> mark.period.level().equals(one.getKey())).count()
-                        + " "
-                        + one.getValue())
-            .filter(text -> !text.startsWith("0 "))
-            .toList());
-  }
-
-  private Mark review(ResultRow review) {
-    Instant at = review.firstTime("submitted_at");
-    String state = review.text("state");
-    String text = REVIEWS.getOrDefault(state, "Reviewed");
-    String level =
-        state.equals("approved") ? "good" : state.equals("changes_requested") ? "warning" : "";
-    String login = records.logins().get(review.text("person"));
-    return new Mark(
-        new Period(at, at, level, text + ", " + words.time(at)),
-        new Label(text, login == null ? "" : "by " + login, ""));
-  }
-
-  /** A run without an end is drawn as a moment: its last event may never come. */
-  private Mark run(ResultRow run) {
-    Instant from = run.firstTime("started_at");
-    Instant to = run.firstTime("finished_at", "started_at");
-    String conclusion = run.text("conclusion");
-    String level =
-        conclusion.equals("success") ? "good" : FAILED_RUNS.contains(conclusion) ? "bad" : "";
-    String outcome =
-        switch (conclusion) {
-          case "" -> "no result yet";
-          case "success" -> "passed in " + Words.duration(from, to);
-          case "failure" -> "failed after " + Words.duration(from, to);
-          default -> conclusion.replace('_', ' ');
-        };
-    String detail =
-        outcome + (run.text("attempt").equals("1") ? "" : ", attempt " + run.text("attempt"));
-    String name = "Run of " + run.text("workflow");
-    return new Mark(
-        new Period(from, to, level, name + ", " + words.time(from) + ": " + detail),
-        new Label(name, detail, Words.url(run)));
-  }
-
   private void addRevert() {
-    Instant at = records.change().time("reverted_at");
+    Instant at = status.change().timeOrNull("reverted_at");
     if (at != null) {
       ResultRow revert = records.revert();
       Label label =
           revert.exists()
               ? new Label(
                   "Reverted",
-                  "by " + Words.changeName(revert),
+                  "by " + Wording.changeName(revert),
                   "change:" + revert.text("change_key"))
-              : new Label("Reverted", "by a direct commit", "");
-      String after = Words.duration(records.change().firstTime("merged_at"), at) + " later";
+              : new Label("Reverted", "by a direct commit");
+      String after = Wording.duration(status.change().time("merged_at"), at) + " later";
       timeline.addLane(
-          "event", label, after, false, List.of(new Period(at, at, "bad", words.time(at))));
+          "event", label, after, false, List.of(new Period(at, at, "bad", wording.time(at))));
       timeline.addStep(at, "bad", label);
     }
   }
 
-  /** Says what is unknown, guessed or out of order. */
-  private void addDoubts(List<Wait> waits) {
-    ResultRow any = records.any();
-    Instant firstCommit = any.time("first_commit_at");
+  /** Adds notes about what is unknown, guessed or out of order. */
+  private void addWarnings(List<Wait> waits) {
+    ResultRow row = status.row();
+    Instant firstCommit = row.timeOrNull("first_commit_at");
     if (firstCommit == null) {
       timeline.addNote(
           "The time of the first commit is unknown, so coding starts when the pull request was opened.");
-    } else if (firstCommit.isAfter(records.startedAt())) {
+    } else if (firstCommit.isAfter(status.startedAt())) {
       timeline.addNote(
           "The first commit is dated after it was opened or pushed, so coding starts then.");
     }
-    if (records.change().exists() && any.number("coding_seconds") == null) {
+    if (status.change().exists() && !row.has("coding_seconds")) {
       timeline.addNote(
           "It comes from an imported clone, which knows no reviews, and has the commit's date as the time of the push.");
     }
-    if (any.text("link_method").equals("time")) {
+    if (row.text("link_method").equals("time")) {
       timeline.addNote(
           "Its deployment is a guess from the time, because the deployed commit is unknown.");
     }
-    Instant end = records.endedAt();
+    Instant end = status.endedAt();
     if (end != null
-        && records.deployments().stream()
-            .anyMatch(one -> one.firstTime("succeeded_at", "created_at").isBefore(end))) {
+        && status.deployments().stream()
+            .anyMatch(deployment -> deployment.time("live_at").isBefore(end))) {
       timeline.addNote("It was deployed before it was merged. The waits end at the deployment.");
     } else if (waits.stream().anyMatch(ChangeTimeline::differsFromItsBar)) {
       timeline.addNote(
@@ -282,17 +169,16 @@ final class ChangeTimeline {
           "Only the oldest %d of its %d tickets are shown."
               .formatted(records.tickets().size(), ResultRow.total(records.tickets())));
     }
-    if (Collections.max(
-            List.of(any.texts("deployment_keys").size(), any.texts("pending_services").size()))
-        > FactRows.MAX_LISTED) {
+    if (Math.max(row.texts("deployment_keys").size(), status.pendingServices().size())
+        > FactQueries.MAX_LISTED) {
       timeline.addNote(
           "At most %d deployed and %1$d waiting services are shown."
-              .formatted(FactRows.MAX_LISTED));
+              .formatted(FactQueries.MAX_LISTED));
     }
   }
 
   private static boolean differsFromItsBar(Wait wait) {
     return wait.to() != null
-        && Math.abs(Words.seconds(wait.from(), wait.to()) - wait.seconds()) > 60;
+        && Math.abs(Wording.seconds(wait.from(), wait.to()) - wait.seconds()) > 60;
   }
 }

@@ -1,11 +1,13 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The waits of a change from its first commit to each of its services, in their order. */
@@ -15,96 +17,103 @@ final class ChangeWaits {
    * One wait.
    *
    * @param phrase completes "it waited longest"
-   * @param to null while it runs
+   * @param to null while the wait has not ended
    * @param seconds as in the lead time, where time as a draft is coding
    */
   record Wait(
-      String kind, Label label, String phrase, Instant from, @Nullable Instant to, long seconds) {}
-
-  private final List<Wait> waits = new ArrayList<>();
-  private final ChangeRecords records;
-  private final Instant now;
-  private Instant reached;
-
-  private ChangeWaits(ChangeRecords records, Instant now) {
-    this.records = records;
-    this.now = now;
-    this.reached = records.startedAt();
+      String kind, Label label, String phrase, Instant from, @Nullable Instant to, long seconds) {
+    boolean isDeployment() {
+      return kind.equals("deploy");
+    }
   }
 
-  static List<Wait> of(ChangeRecords records, Instant now) {
-    ChangeWaits all = new ChangeWaits(records, now);
-    if (records.request().exists()) {
-      all.addRequest(records.request());
+  private final List<Wait> waits = new ArrayList<>();
+  private final ChangeStatus status;
+  private final Instant now;
+  private Instant previousEnd;
+
+  private ChangeWaits(ChangeStatus status, Instant now) {
+    this.status = status;
+    this.now = now;
+    this.previousEnd = status.startedAt();
+  }
+
+  static List<Wait> of(ChangeStatus status, Instant now) {
+    ChangeWaits builder = new ChangeWaits(status, now);
+    if (status.pullRequest().exists()) {
+      builder.addPullRequest(status.pullRequest());
     } else {
-      all.add("coding", "Coding", "written → pushed", "in coding", records.endedAt());
+      builder.add("coding", new Label("Coding", "written → pushed"), "in coding", status.endedAt());
     }
-    if (records.change().exists()) {
-      all.addDeployments(records.change().firstTime("merged_at"));
+    if (status.change().exists()) {
+      builder.addDeployments(status.change().time("merged_at"));
     }
-    return all.waits;
+    return builder.waits;
   }
 
   static Wait longest(List<Wait> waits) {
     return Collections.max(waits, Comparator.comparingLong(Wait::seconds));
   }
 
-  private void addRequest(ResultRow request) {
-    Instant end = records.endedAt();
-    String last = end == null ? "now" : records.change().exists() ? "merged" : "closed";
-    Instant ready = request.time("ready_at");
-    Instant reviewed = request.time("first_review_at");
+  private void addPullRequest(ResultRow pullRequest) {
+    Instant end = status.endedAt();
+    String outcome = status.change().exists() ? "merged" : "closed";
+    String last = end == null ? "now" : outcome;
+    Instant ready = pullRequest.timeOrNull("ready_at");
+    Instant reviewed = pullRequest.timeOrNull("first_review_at");
     String first =
-        records.startedAt().equals(request.time("first_commit_at")) ? "first commit" : "opened";
-    add(
-        "coding",
-        "Coding",
-        first + " → " + (ready == null ? last : "ready"),
-        "in coding",
-        ready == null ? end : ready);
+        status.startedAt().equals(pullRequest.timeOrNull("first_commit_at"))
+            ? "first commit"
+            : "opened";
     if (ready == null) {
+      add("coding", new Label("Coding", first + " → " + last), "in coding", end);
       return;
     }
+    add("coding", new Label("Coding", first + " → ready"), "in coding", ready);
     if (reviewed != null) {
-      add("pickup", "Waiting for review", "ready → first review", "for the first review", reviewed);
-    }
-    if (end == null && request.is("draft")) {
-      String since = reviewed == null ? "ready" : "first review";
       add(
-          "coding",
-          "Review, then a draft again",
-          since + " → now",
-          "in review and as a draft",
-          null);
+          "pickup",
+          new Label("Waiting for review", "ready → first review"),
+          "for the first review",
+          reviewed);
+    }
+    if (end == null && pullRequest.isTrue("draft")) {
+      String since = reviewed == null ? "ready" : "first review";
+      Label label = new Label("Review, then a draft again", since + " → now");
+      add("coding", label, "in review and as a draft", null);
     } else if (reviewed == null) {
       String phrase =
           last.equals("merged") ? "for the merge, without a review" : "for the first review";
-      add("pickup", "Waiting for review", "ready → " + last + ", no review", phrase, end);
+      add(
+          "pickup",
+          new Label("Waiting for review", "ready → " + last + ", no review"),
+          phrase,
+          end);
     } else {
-      add("review", "In review", "first review → " + last, "in review", end);
+      add("review", new Label("In review", "first review → " + last), "in review", end);
     }
   }
 
-  /** A wait starts where the one before it ended, so a time that is out of order gives 0 s. */
-  private void add(
-      String kind, String name, String detail, String phrase, @Nullable Instant until) {
-    Instant to = until == null ? null : Collections.max(List.of(reached, until));
-    Long measured = to == null ? null : records.any().number(kind + "_seconds");
-    long seconds = measured != null ? measured : Words.seconds(reached, to == null ? now : to);
-    waits.add(new Wait(kind, new Label(name, detail, ""), phrase, reached, to, seconds));
-    reached = to == null ? reached : to;
+  /** Adds a wait that starts where the previous wait ended. A time out of order gives 0 s. */
+  private void add(String kind, Label label, String phrase, @Nullable Instant until) {
+    Instant to = until == null ? null : Collections.max(List.of(previousEnd, until));
+    long seconds =
+        to != null && status.row().has(kind + "_seconds")
+            ? status.row().number(kind + "_seconds")
+            : Wording.seconds(previousEnd, Objects.requireNonNullElse(to, now));
+    waits.add(new Wait(kind, label, phrase, previousEnd, to, seconds));
+    previousEnd = to == null ? previousEnd : to;
   }
 
   private void addDeployments(Instant mergedAt) {
-    String merged = records.request().exists() ? "merged" : "pushed";
-    for (ResultRow deployment : records.deployments()) {
-      Instant to =
-          Collections.max(List.of(mergedAt, deployment.firstTime("succeeded_at", "created_at")));
+    String merged = status.mergeVerb();
+    for (ResultRow deployment : status.deployments()) {
+      Instant to = Collections.max(List.of(mergedAt, deployment.time("live_at")));
       addDeployment(
-          deployment.text("service"), merged + " → live", Items.link(deployment), mergedAt, to);
+          deployment.text("service"), merged + " → live", ListItems.link(deployment), mergedAt, to);
     }
-    records.change().texts("pending_services").stream()
-        .limit(FactRows.MAX_LISTED)
+    status.pendingServices().stream()
+        .limit(FactQueries.MAX_LISTED)
         .forEach(
             service -> addDeployment(service, merged + " → now, not live yet", "", mergedAt, null));
   }
@@ -112,7 +121,7 @@ final class ChangeWaits {
   private void addDeployment(
       String service, String detail, String link, Instant from, @Nullable Instant to) {
     Label label = new Label("Deployment of " + service, detail, link);
-    long seconds = Words.seconds(from, to == null ? now : to);
+    long seconds = Wording.seconds(from, to == null ? now : to);
     waits.add(new Wait("deploy", label, "for the deployment of " + service, from, to, seconds));
   }
 }

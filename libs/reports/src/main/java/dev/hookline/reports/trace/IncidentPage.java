@@ -1,5 +1,6 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Section;
@@ -7,17 +8,16 @@ import java.time.Instant;
 import java.util.List;
 
 /** The page of an incident: the deployment that it is linked to, its changes, and the recovery. */
-record IncidentPage(FactRows facts, ResultRow incident, Words words) {
+record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
 
   TracePage page() {
-    String key = incident.text("deployment_key");
-    ResultRow cause = key.isEmpty() ? ResultRow.NONE : facts.deployment(key);
+    ResultRow cause = facts.deployment(incident.text("deployment_key"));
     return new TracePage(
-        Words.incidentTitle(incident),
+        Wording.incidentTitle(incident),
         incident.text("title"),
-        Items.statusOfIncident(incident),
+        ListItems.statusOfIncident(incident),
         answer(cause),
-        Words.url(incident),
+        Wording.url(incident),
         incident.text("entity_id"),
         properties(cause),
         timeline(cause),
@@ -25,21 +25,21 @@ record IncidentPage(FactRows facts, ResultRow incident, Words words) {
   }
 
   private String answer(ResultRow cause) {
-    Instant opened = incident.firstTime("opened_at");
-    Instant resolved = incident.time("resolved_at");
+    Instant opened = incident.time("opened_at");
+    Instant resolved = incident.timeOrNull("resolved_at");
     String state =
         resolved == null
-            ? "Open for " + Words.duration(opened, words.now())
-            : "Resolved after " + Words.duration(opened, resolved);
+            ? "Open for " + Wording.duration(opened, wording.now())
+            : "Resolved after " + Wording.duration(opened, resolved);
     if (!cause.exists()) {
       return state + "; it is linked to no deployment.";
     }
-    Instant live = cause.firstTime("succeeded_at", "created_at");
+    Instant live = cause.time("live_at");
     return isNamed()
         ? "%s; it names the deployment of %s on %s as its cause."
-            .formatted(state, cause.text("service"), words.time(live))
+            .formatted(state, cause.text("service"), wording.time(live))
         : "%s; the likely cause is the deployment of %s %s before it."
-            .formatted(state, cause.text("service"), Words.duration(live, opened));
+            .formatted(state, cause.text("service"), Wording.duration(live, opened));
   }
 
   private boolean isNamed() {
@@ -47,13 +47,13 @@ record IncidentPage(FactRows facts, ResultRow incident, Words words) {
   }
 
   private TimelineBuilder.Drawing timeline(ResultRow cause) {
-    TimelineBuilder timeline = new TimelineBuilder(words);
-    Instant opened = incident.firstTime("opened_at");
-    Instant resolved = incident.time("resolved_at");
+    TimelineBuilder timeline = new TimelineBuilder(wording);
+    Instant opened = incident.time("opened_at");
+    Instant resolved = incident.timeOrNull("resolved_at");
     timeline.focusOn(opened);
     timeline.focusOn(resolved);
     if (cause.exists()) {
-      Instant live = cause.firstTime("succeeded_at", "created_at");
+      Instant live = cause.time("live_at");
       timeline.focusOn(live);
       timeline.addStep(
           live,
@@ -61,20 +61,19 @@ record IncidentPage(FactRows facts, ResultRow incident, Words words) {
           new Label(
               "Deployed to " + cause.text("service"),
               cause.text("environment"),
-              Items.link(cause)));
+              ListItems.link(cause)));
       if (live.isBefore(opened)) {
-        timeline.addWait(
-            "pickup", new Label("Before the incident", "live → opened", ""), live, opened);
+        timeline.addWait("pickup", new Label("Before the incident", "live → opened"), live, opened);
       }
     }
     timeline.addWait(
         "failure",
-        new Label("Incident", resolved == null ? "opened → now" : "opened → resolved", ""),
+        new Label("Incident", resolved == null ? "opened → now" : "opened → resolved"),
         opened,
         resolved);
-    timeline.addStep(opened, "bad", new Label("Opened", "", ""));
-    timeline.addStep(resolved, "good", new Label("Resolved", "", ""));
-    Failures.addTo(timeline, cause);
+    timeline.addStep(opened, "bad", new Label("Opened"));
+    timeline.addStep(resolved, "good", new Label("Resolved"));
+    FailureSteps.addTo(timeline, cause);
     return timeline.draw();
   }
 
@@ -85,22 +84,21 @@ record IncidentPage(FactRows facts, ResultRow incident, Words words) {
             ? Property.of("May be about", String.join(", ", incident.texts("services")))
             : Property.of("Service", service, cause.exists() ? "service:" + service : ""),
         Property.of("Recovery time", recovery(cause)),
-        Property.of("In the metrics", Words.counted(incident)));
+        Property.of("In the metrics", Wording.counted(incident)));
   }
 
   private static String recovery(ResultRow cause) {
-    if (!cause.is("failed")) {
+    if (!cause.isTrue("failed")) {
       return "";
     }
-    Instant recovered = cause.time("recovered_at");
+    Instant recovered = cause.timeOrNull("recovered_at");
     return recovered == null
         ? "Not recovered yet"
-        : Words.duration(cause.firstTime("succeeded_at", "created_at"), recovered)
-            + " from the deployment";
+        : Wording.duration(cause.time("live_at"), recovered) + " from the deployment";
   }
 
   private List<Section> sections(ResultRow cause) {
-    Items items = new Items(words);
+    ListItems items = new ListItems(wording);
     return List.of(
         items.changes(
             "Changes of that deployment",

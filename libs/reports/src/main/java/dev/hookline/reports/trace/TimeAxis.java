@@ -46,7 +46,7 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
           new Interval(5, ChronoUnit.YEARS, "yyyy"),
           new Interval(50, ChronoUnit.YEARS, "yyyy"));
 
-  /** Returns the position of a time, which is 0 or 1 for one outside. */
+  /** Returns the position of a time, which is 0 or 1 for a time outside the axis. */
   double position(Instant time) {
     double share = (double) Duration.between(from, time).toMillis() / length().toMillis();
     return Math.round(Math.max(0, Math.min(1, share)) * 1e5) / 1e5;
@@ -70,11 +70,14 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
     return weekends;
   }
 
-  /** Returns labels at round local times. Between hours, midnight has the name of its day. */
+  /**
+   * Returns labels at round local times. On an axis of hours, midnight is labelled with its day.
+   */
   List<TimelineBuilder.Tick> ticks() {
     Interval interval =
         INTERVALS.stream()
-            .filter(one -> one.length().multipliedBy(MAX_TICKS).compareTo(length()) >= 0)
+            .filter(
+                candidate -> candidate.length().multipliedBy(MAX_TICKS).compareTo(length()) >= 0)
             .findFirst()
             .orElse(INTERVALS.get(INTERVALS.size() - 1));
     LocalDate day = LocalDate.ofInstant(from, zone);

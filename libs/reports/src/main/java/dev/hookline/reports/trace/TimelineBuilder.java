@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class TimelineBuilder {
   private static final Duration MIN_LENGTH = Duration.ofMinutes(2);
 
-  /** Context may add this multiple of the main time on each side. More is cut off. */
-  private static final int MAX_CONTEXT = 1;
-
   /**
    * What timeline.js draws. A position runs from 0 at the left to 1 at the right.
    *
@@ -45,7 +42,15 @@ public final class TimelineBuilder {
   public record Lane(String kind, Label label, String value, boolean longest, List<Bar> bars) {}
 
   /** The name of a lane, with a second line and a link as in {@link TracePage}. */
-  public record Label(String text, String detail, String link) {}
+  public record Label(String text, String detail, String link) {
+    Label(String text) {
+      this(text, "", "");
+    }
+
+    Label(String text, String detail) {
+      this(text, detail, "");
+    }
+  }
 
   /** A wait, a run or a moment. It is cut where it goes beyond the axis. */
   public record Bar(
@@ -60,11 +65,11 @@ public final class TimelineBuilder {
   /**
    * Something that happened.
    *
-   * @param gap the time since the step before
+   * @param gap the time since the previous step
    */
   public record Step(String time, String gap, Label label, String level) {}
 
-  /** A time to draw. Without an end it still runs. */
+  /** A time span to draw. A span without an end is still running. */
   record Period(Instant from, @Nullable Instant to, String level, String title) {}
 
   private record Track(
@@ -72,19 +77,19 @@ public final class TimelineBuilder {
 
   private record Moment(Instant at, Label label, String level) {}
 
-  private final Words words;
+  private final Wording wording;
   private final List<Track> tracks = new ArrayList<>();
   private final List<Moment> moments = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
-  private final List<Instant> mainTimes = new ArrayList<>();
+  private final List<Instant> focusedTimes = new ArrayList<>();
 
-  TimelineBuilder(Words words) {
-    this.words = words;
+  TimelineBuilder(Wording wording) {
+    this.wording = wording;
   }
 
-  /** Keeps a time on the axis. All others are context, which must not squeeze these together. */
+  /** Keeps a time on the axis. Null means now. Bars far from all focused times are cut off. */
   void focusOn(@Nullable Instant time) {
-    mainTimes.add(time == null ? words.now() : time);
+    focusedTimes.add(time == null ? wording.now() : time);
   }
 
   void addLane(String kind, Label label, String value, boolean longest, List<Period> periods) {
@@ -94,13 +99,13 @@ public final class TimelineBuilder {
   /** Adds a lane with one wait, which still runs if it has no end. */
   void addWait(String kind, Label label, Instant from, @Nullable Instant to) {
     String value =
-        Words.duration(from, to == null ? words.now() : to) + (to == null ? " so far" : "");
+        Wording.duration(from, to == null ? wording.now() : to) + (to == null ? " so far" : "");
     addLane(kind, label, value, false, List.of(period(from, to)));
   }
 
   Period period(Instant from, @Nullable Instant to) {
     return new Period(
-        from, to, "", words.time(from) + " to " + (to == null ? "now" : words.time(to)));
+        from, to, "", wording.time(from) + " to " + (to == null ? "now" : wording.time(to)));
   }
 
   /** Adds a step, unless its time is unknown. Steps of the same time keep their order. */
@@ -111,7 +116,7 @@ public final class TimelineBuilder {
   }
 
   void addStep(@Nullable Instant at, String text) {
-    addStep(at, "", new Label(text, "", ""));
+    addStep(at, "", new Label(text));
   }
 
   void addNote(String note) {
@@ -126,38 +131,41 @@ public final class TimelineBuilder {
       List<Bar> bars = track.periods.stream().map(period -> bar(period, axis)).toList();
       lanes.add(new Lane(track.kind, track.label, track.value, track.longest, bars));
     }
-    List<String> all = new ArrayList<>(notes);
+    List<String> allNotes = new ArrayList<>(notes);
     if (lanes.stream()
         .flatMap(lane -> lane.bars.stream())
         .anyMatch(bar -> bar.cutLeft || bar.cutRight)) {
-      all.add("A bar that fades out reaches beyond the drawing. Its label has the full time.");
+      allNotes.add("A bar that fades out reaches beyond the drawing. Its label has the full time.");
     }
     if (!axis.shadesWeekends()) {
-      all.add("Weekends are too narrow to shade at this scale.");
+      allNotes.add("Weekends are too narrow to shade at this scale.");
     }
-    String span = words.time(axis.from()) + " to " + words.time(axis.to());
-    return new Drawing(span, axis.ticks(), axis.weekends(), lanes, steps(), all);
+    String span = wording.time(axis.from()) + " to " + wording.time(axis.to());
+    return new Drawing(span, axis.ticks(), axis.weekends(), lanes, steps(), allNotes);
   }
 
   private TimeAxis axis() {
-    Instant first = Collections.min(mainTimes);
-    Instant last = Collections.max(mainTimes);
-    Duration main = Collections.max(List.of(Duration.between(first, last), MIN_LENGTH));
-    List<Instant> times = new ArrayList<>(List.of(first, first.plus(main)));
-    Instant min = first.minus(main.multipliedBy(MAX_CONTEXT));
-    Instant max = first.plus(main.multipliedBy(1 + MAX_CONTEXT));
-    List<Instant> all =
+    Instant first = Collections.min(focusedTimes);
+    Instant last = Collections.max(focusedTimes);
+    Duration focus = Collections.max(List.of(Duration.between(first, last), MIN_LENGTH));
+    List<Instant> times = new ArrayList<>(List.of(first, first.plus(focus)));
+    // Other bars may extend the axis by the focused length on each side.
+    Instant min = first.minus(focus);
+    Instant max = first.plus(focus.multipliedBy(2));
+    List<Instant> barEnds =
         tracks.stream()
             .flatMap(track -> track.periods.stream())
             .flatMap(period -> Stream.of(period.from, endOf(period)))
             .toList();
-    all.stream().filter(time -> !time.isBefore(min) && !time.isAfter(max)).forEach(times::add);
-    // What is cut off keeps a stub.
-    Duration stub = main.dividedBy(10);
+    barEnds.stream().filter(time -> !time.isBefore(min) && !time.isAfter(max)).forEach(times::add);
+    // A bar that is cut off keeps a visible stub.
+    Duration stub = focus.dividedBy(10);
     return new TimeAxis(
-        Collections.min(times).minus(all.stream().anyMatch(min::isAfter) ? stub : Duration.ZERO),
-        Collections.max(times).plus(all.stream().anyMatch(max::isBefore) ? stub : Duration.ZERO),
-        words.zone());
+        Collections.min(times)
+            .minus(barEnds.stream().anyMatch(min::isAfter) ? stub : Duration.ZERO),
+        Collections.max(times)
+            .plus(barEnds.stream().anyMatch(max::isBefore) ? stub : Duration.ZERO),
+        wording.zone());
   }
 
   private Bar bar(Period period, TimeAxis axis) {
@@ -173,17 +181,17 @@ public final class TimelineBuilder {
   }
 
   private Instant endOf(Period period) {
-    return Collections.max(List.of(period.from, period.to == null ? words.now() : period.to));
+    return Collections.max(List.of(period.from, period.to == null ? wording.now() : period.to));
   }
 
   private List<Step> steps() {
     List<Step> steps = new ArrayList<>();
-    Instant before = null;
+    Instant previousTime = null;
     for (Moment moment : moments.stream().sorted(Comparator.comparing(Moment::at)).toList()) {
-      boolean isLater = before != null && Words.seconds(before, moment.at) > 0;
-      String gap = isLater ? "+" + Words.duration(before, moment.at) : "";
-      steps.add(new Step(words.time(moment.at), gap, moment.label, moment.level));
-      before = moment.at;
+      boolean isLater = previousTime != null && Wording.seconds(previousTime, moment.at) > 0;
+      String gap = isLater ? "+" + Wording.duration(previousTime, moment.at) : "";
+      steps.add(new Step(wording.time(moment.at), gap, moment.label, moment.level));
+      previousTime = moment.at;
     }
     return steps;
   }

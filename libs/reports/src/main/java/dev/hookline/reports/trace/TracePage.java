@@ -30,7 +30,7 @@ public record TracePage(
   /** A text that may link to another page. */
   public record Text(String text, String link) {}
 
-  /** A named property, such as the services. The page leaves it out if it has no values. */
+  /** A named property, such as the services. The page omits a property without values. */
   public record Property(String label, List<Text> values) {
     static Property of(String label, String text) {
       return of(label, text, "");
@@ -43,7 +43,7 @@ public record TracePage(
     /** Links each name as {@code kind:name}. */
     static Property linking(String label, String kind, List<String> names) {
       return new Property(
-          label, names.stream().map(one -> new Text(one, kind + ":" + one)).toList());
+          label, names.stream().map(name -> new Text(name, kind + ":" + name)).toList());
     }
   }
 

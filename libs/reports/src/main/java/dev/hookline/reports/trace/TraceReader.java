@@ -2,6 +2,7 @@ package dev.hookline.reports.trace;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.query.ResultRow;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -11,40 +12,40 @@ import java.util.Optional;
  * and throws a {@link dev.hookline.clients.clickhouse.ClickHouseException} if a query fails.
  */
 public final class TraceReader {
-  private final FactRows facts;
+  private final FactQueries facts;
   private final PeopleVisibility people;
-  private final Words words;
+  private final Wording wording;
 
   /**
    * Creates a reader for one request.
    *
    * @param zone in which times are shown and weekends begin
-   * @param now where a wait that still runs ends
+   * @param now the current time, used to measure unfinished waits
    */
   public TraceReader(
       ClickHouseClient clickhouse, String org, PeopleVisibility people, ZoneId zone, Instant now) {
-    this.facts = new FactRows(clickhouse, org);
+    this.facts = new FactQueries(clickhouse, org);
     this.people = people;
-    this.words = new Words(zone, now);
+    this.wording = new Wording(zone, now);
   }
 
   /** Reads a pull request in any state, or a direct commit, by its {@code change_key}. */
   public Optional<TracePage> change(String key) {
-    return ChangeRecords.read(facts, key, people, words.now())
-        .map(records -> new ChangePage(records, words, people).page());
+    return ChangeRecords.read(facts, key, people, wording.now())
+        .map(records -> new ChangePage(records, wording, people).page());
   }
 
   /** Reads a deployment by its {@code deployment_key}. */
   public Optional<TracePage> deployment(String key) {
     return Optional.of(facts.deployment(key))
         .filter(ResultRow::exists)
-        .map(row -> new DeploymentPage(facts, row, words).page());
+        .map(row -> new DeploymentPage(facts, row, wording).page());
   }
 
   /** Reads an incident by its {@code incident_key}. */
   public Optional<TracePage> incident(String key) {
     return Optional.of(facts.incident(key))
         .filter(ResultRow::exists)
-        .map(row -> new IncidentPage(facts, row, words).page());
+        .map(row -> new IncidentPage(facts, row, wording).page());
   }
 }

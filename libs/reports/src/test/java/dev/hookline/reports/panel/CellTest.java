@@ -50,8 +50,9 @@ class CellTest {
 
   @Test
   void aTrendHasGapsWhereThereIsNoValue() throws Exception {
-    assertThat(Cell.trend(json("[0, null, 5, 10]")).text()).isEqualTo("▁ ▅█");
-    assertThat(Cell.trend(json("[0, 0]")).text()).isEqualTo("▁▁");
+    assertThat(Cell.trend(json("[0, null, 5, 10]").valueStream().toList()).text())
+        .isEqualTo("▁ ▅█");
+    assertThat(Cell.trend(json("[0, 0]").valueStream().toList()).text()).isEqualTo("▁▁");
   }
 
   @ParameterizedTest

@@ -22,7 +22,7 @@ class DoraSummaryTest {
     "0.01, 0.5 a year"
   })
   void aFrequencyHasTheUnitInWhichItIsEasyToRead(double perWeek, String text) {
-    assertThat(DoraSummary.frequency(perWeek)).isEqualTo(text);
+    assertThat(DeploymentFrequency.format(perWeek)).isEqualTo(text);
   }
 
   @ParameterizedTest
@@ -75,9 +75,8 @@ class DoraSummaryTest {
   void changesFromGitSayWhatASquashHides(int changes, boolean hasNote) throws IOException {
     String rows = "[{\"span\": \"total\", \"git_changes\": " + changes + "}]";
     Instant now = day("2026-03-30");
-    PanelFilter filter =
-        new PanelFilter("acme", "", 0, "", day("2026-03-02"), now, "week", ZoneOffset.UTC);
-    List<String> notes = new DoraSummary(new ObjectMapper().readTree(rows), filter, now).notes();
+    PanelFilter filter = PanelFilter.of("acme", day("2026-03-02"), now);
+    List<String> notes = DoraSummary.of(new ObjectMapper().readTree(rows), filter, now).notes();
     assertThat(notes.stream().anyMatch(note -> note.contains("A squash hides"))).isEqualTo(hasNote);
   }
 
@@ -97,8 +96,16 @@ class DoraSummaryTest {
             .formatted(day(firstEvent).getEpochSecond());
     PanelFilter filter =
         new PanelFilter(
-            "acme", "", 0, team, day("2026-03-02"), day("2026-03-30"), "week", ZoneOffset.UTC);
-    return new DoraSummary(new ObjectMapper().readTree(rows), filter, day(now));
+            "acme",
+            "",
+            0,
+            team,
+            "",
+            day("2026-03-02"),
+            day("2026-03-30"),
+            PeriodUnit.WEEK,
+            ZoneOffset.UTC);
+    return DoraSummary.of(new ObjectMapper().readTree(rows), filter, day(now));
   }
 
   private static Instant day(String day) {

@@ -71,7 +71,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
             .minusWeeks(FULL_WEEKS)
             .atStartOfDay(UTC)
             .toInstant();
-    PanelFilter filter = new PanelFilter(org, "", 0, "", from, now, "week", UTC);
+    PanelFilter filter = PanelFilter.of(org, from, now);
     ClickHouseClient analyst = installation.analyst();
     return new DeliveryFigures(
         filter,

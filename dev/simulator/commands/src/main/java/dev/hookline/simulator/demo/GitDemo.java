@@ -18,6 +18,7 @@ import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.PeriodUnit;
 import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -126,9 +127,10 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
         repository.name(),
         repository.id(),
         "",
+        "",
         from.atStartOfDay(UTC).toInstant(),
         to.atStartOfDay(UTC).toInstant(),
-        granularity(from, to),
+        PeriodUnit.parse(granularity(from, to)),
         UTC);
   }
 

@@ -10,7 +10,6 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.simulator.demo.AlertsDemo;
-import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 
 /** The outbox in a whole stack. {@link StackFaultsIT} runs these checks. */
 record AlertsChecks(Path home, AlertsDemo demo) {
@@ -75,10 +73,8 @@ record AlertsChecks(Path home, AlertsDemo demo) {
                     .containsOnly("running");
               }
             });
-    Optional<Path> chromium = Executables.find("chromium");
-    if (chromium.isPresent()) {
-      try (Browser browser =
-          new Browser(chromium.get(), Files.createDirectories(home.resolve("alerts-browser")))) {
+    if (Browser.isInstalled()) {
+      try (Browser browser = new Browser()) {
         browser.open(console + "/?page=system");
         browser.awaitText("#alerts", TEXT);
         browser.awaitText("#alerts", "confirmed: HTTP 200");

@@ -2,10 +2,8 @@ package dev.hookline.simulator.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
@@ -17,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -25,20 +22,15 @@ import org.junit.jupiter.api.Test;
 abstract class PipelinePageChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private final Path home;
   private final Installation installation;
 
   PipelinePageChecks(Path home) {
-    this.home = home;
     installation = Installation.load(new Home(home).installationFile(), System.getenv());
   }
 
   @Test
   void thePageShowsAllFigures() throws IOException {
-    Optional<Path> chromium = Executables.find("chromium");
-    assumeTrue(chromium.isPresent(), "chromium is not on the PATH; install Debian's package");
-    try (Browser browser =
-        new Browser(chromium.get(), Files.createTempDirectory(home, "chromium"))) {
+    try (Browser browser = new Browser()) {
       browser.open(installation.console().orElseThrow() + "/?page=system");
 
       browser.awaitText("#completeness", "All accepted events counted");

@@ -1,4 +1,4 @@
-package dev.hookline.reports.trace;
+package dev.hookline.reports.query;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -7,10 +7,10 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A query that runs beside others. A page needs up to ten, each with a fixed cost of some ms. */
-public record Pending<T>(CompletableFuture<T> future) {
+/** A query that runs concurrently with other queries, because a page needs up to ten. */
+public record AsyncQuery<T>(CompletableFuture<T> future) {
 
-  /** As many as the client runs at a time. The server's threads bound the queue. */
+  /** The client runs at most four queries at a time. The server's threads bound the queue. */
   private static final Executor THREADS =
       Executors.newFixedThreadPool(
           4,
@@ -20,13 +20,16 @@ public record Pending<T>(CompletableFuture<T> future) {
             return thread;
           });
 
-  /** Starts a query. It must not wait for another one, because all share a few threads. */
-  public static <T> Pending<T> start(Supplier<T> query) {
-    return new Pending<>(CompletableFuture.supplyAsync(query, THREADS));
+  /**
+   * Starts a query. It must not wait for another query, because all queries share a few threads.
+   */
+  public static <T> AsyncQuery<T> start(Supplier<T> query) {
+    return new AsyncQuery<>(CompletableFuture.supplyAsync(query, THREADS));
   }
 
-  <R> Pending<R> then(Function<T, R> query) {
-    return new Pending<>(future.thenApplyAsync(query, THREADS));
+  /** Starts a query that needs the result of this query. */
+  public <R> AsyncQuery<R> then(Function<T, R> query) {
+    return new AsyncQuery<>(future.thenApplyAsync(query, THREADS));
   }
 
   /** Waits for the result, or throws what the query threw. The client has the timeout. */

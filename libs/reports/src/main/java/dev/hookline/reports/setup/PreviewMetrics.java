@@ -1,7 +1,6 @@
 package dev.hookline.reports.setup;
 
 import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.facts.row.ChangeFact;
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.Fact;
@@ -16,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up facts that are not stored, as internal_dora_metrics does with stored ones. */
-final class Tally implements Consumer<Fact> {
+/** Aggregates the facts of a preview, as internal_dora_metrics aggregates stored facts. */
+final class PreviewMetrics implements Consumer<Fact> {
   static final List<String> TITLES =
       List.of(
           "Deployments",
@@ -27,8 +26,6 @@ final class Tally implements Consumer<Fact> {
           "Failed deployments",
           "Median recovery time");
 
-  private static final Cell UNKNOWN = new Cell(NullNode.instance, "–");
-
   private final PanelFilter filter;
   private final LongStream.Builder leadSeconds = LongStream.builder();
   private final LongStream.Builder recoverySeconds = LongStream.builder();
@@ -36,21 +33,23 @@ final class Tally implements Consumer<Fact> {
   private int failed;
   private int incidents;
 
-  Tally(PanelFilter filter) {
+  PreviewMetrics(PanelFilter filter) {
     this.filter = filter;
   }
 
   @Override
   public void accept(Fact fact) {
-    if (fact instanceof DeploymentFact one && one.counted() && isInRange(one.succeededAt())) {
+    if (fact instanceof DeploymentFact deployment
+        && deployment.counted()
+        && isInRange(deployment.succeededAt())) {
       deployments++;
-      failed += one.failed() ? 1 : 0;
-      add(recoverySeconds, one.recoverySeconds());
-    } else if (fact instanceof ChangeFact one
-        && one.counted()
-        && isInRange(Objects.requireNonNullElse(one.deployedAt(), one.mergedAt()))) {
-      add(leadSeconds, one.leadSeconds());
-    } else if (fact instanceof IncidentFact one && isInRange(one.openedAt())) {
+      failed += deployment.failed() ? 1 : 0;
+      add(recoverySeconds, deployment.recoverySeconds());
+    } else if (fact instanceof ChangeFact change
+        && change.counted()
+        && isInRange(Objects.requireNonNullElse(change.deployedAt(), change.mergedAt()))) {
+      add(leadSeconds, change.leadSeconds());
+    } else if (fact instanceof IncidentFact incident && isInRange(incident.openedAt())) {
       incidents++;
     }
   }
@@ -63,8 +62,8 @@ final class Tally implements Consumer<Fact> {
         cell(leads.length, ColumnUnit.NUMBER),
         median(leads),
         cell(incidents, ColumnUnit.NUMBER),
-        // Without any sign of failures, 0 would claim too much.
-        failed + incidents == 0 || deployments == 0 ? UNKNOWN : cell(failed, ColumnUnit.NUMBER),
+        // Without any sign of failures, 0 failed deployments would be misleading.
+        failed + incidents == 0 || deployments == 0 ? Cell.none() : cell(failed, ColumnUnit.NUMBER),
         median(recoverySeconds.build().sorted().toArray()));
   }
 
@@ -80,10 +79,12 @@ final class Tally implements Consumer<Fact> {
 
   private static Cell median(long[] sorted) {
     int n = sorted.length;
-    return n == 0 ? UNKNOWN : cell((sorted[(n - 1) / 2] + sorted[n / 2]) / 2.0, ColumnUnit.SECONDS);
+    return n == 0
+        ? Cell.none()
+        : cell((sorted[(n - 1) / 2] + sorted[n / 2]) / 2.0, ColumnUnit.SECONDS);
   }
 
   private static Cell cell(double value, ColumnUnit unit) {
-    return new Cell(DoubleNode.valueOf(value), Cell.number(value, unit));
+    return Cell.of(DoubleNode.valueOf(value), unit);
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.reports.search;
 
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.SimulatedCommit;

@@ -1,6 +1,7 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.reports.query.ResultRow;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -11,7 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Puts times, names and reasons into words, for a reader in one time zone. */
-record Words(ZoneId zone, Instant now) {
+public record Wording(ZoneId zone, Instant now) {
   private static final DateTimeFormatter THIS_YEAR =
       DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.US);
   private static final DateTimeFormatter OTHER_YEAR =
@@ -46,11 +47,7 @@ record Words(ZoneId zone, Instant now) {
     return Numbers.duration((double) seconds(from, to));
   }
 
-  static String count(long number, String noun) {
-    return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
-  }
-
-  /** Returns such as "a, b and c", or "a, b, c and 9 more". */
+  /** Joins names as "a, b and c", or "a, b, c and 9 more". */
   static String names(List<String> names) {
     int last = Math.min(names.size() - 1, MAX_NAMES);
     if (last < 1) {
@@ -64,17 +61,18 @@ record Words(ZoneId zone, Instant now) {
   /** Says whether the metrics count a row, and why not. */
   static String counted(ResultRow row) {
     String reason = row.text("why_not");
-    return row.is("counted") ? "Counted" : "Not counted: " + REASONS.getOrDefault(reason, reason);
+    return row.isTrue("counted")
+        ? "Counted"
+        : "Not counted: " + REASONS.getOrDefault(reason, reason);
   }
 
-  static String changeName(ResultRow change) {
+  /** Returns a name such as acme/shop#12 or acme/shop@0123abc. */
+  public static String changeName(ResultRow change) {
     return change.text("repo_name")
-        + (change.number("number") == null
-            ? "@" + shortSha(change.text("id"))
-            : "#" + change.text("number"));
+        + (change.has("number") ? "#" + change.text("number") : "@" + shortSha(change.text("id")));
   }
 
-  /** An incident of the API has only its sender's id, which may be a UUID. */
+  /** Returns the incident's key, or "Incident" if the key is a generated id such as a UUID. */
   static String incidentName(ResultRow incident) {
     String key = incident.text("issue_key");
     return key.isEmpty() || GENERATED_ID.matcher(key).find() ? "Incident" : key;
@@ -85,11 +83,11 @@ record Words(ZoneId zone, Instant now) {
     return name.equals("Incident") ? name : "Incident " + name;
   }
 
-  static String shortSha(String sha) {
+  public static String shortSha(String sha) {
     return sha.substring(0, Math.min(7, sha.length()));
   }
 
-  /** Returns a row's URL at the provider, or nothing if that is no HTTP URL. */
+  /** Returns a row's URL at the provider, or an empty string if it is not an HTTP URL. */
   static String url(ResultRow row) {
     String url = row.text("url");
     return url.startsWith("https://") || url.startsWith("http://") ? url : "";

@@ -1,23 +1,18 @@
-package dev.hookline.console;
+package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.Explanation;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -38,7 +33,6 @@ class PanelsIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "panels";
   private static final Instant END = Instant.parse("2026-03-02T00:00:00Z");
 
   /** Each service deploys one change a day for 60 days. Only s8 has a failure; s9 is a clone. */
@@ -75,18 +69,13 @@ class PanelsIT {
 
   @BeforeAll
   static void insert() {
-    EmbeddedClickHouse server = SERVERS.clickHouse();
-    SimulatedDatabase.create(
-        server,
-        DATABASE,
-        new OrganisationHistory(1, END).span(Duration.ofDays(70)).size(6, 2).webhooks());
-    SimulatedDatabase.reportDeployment(server, DATABASE, "calm", END.minusSeconds(3_600));
-    client =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            server.writerPassword(),
-            DATABASE);
+    client = MigratedDatabase.empty(SERVERS.clickHouse()).writer();
+    new SimulatedDatabase(client)
+        .add(
+            "acme", new OrganisationHistory(1, END).span(Duration.ofDays(70)).size(6, 2).webhooks())
+        .applyCatalog("acme", SimulatedDatabase.CATALOG)
+        .reportDeployment("calm", END.minusSeconds(3_600))
+        .computeFacts();
     Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED).forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
@@ -240,14 +229,28 @@ class PanelsIT {
         .isTrue();
   }
 
+  @Test
+  void theFilterNamesARepositoryOnceWhateverItsClonesAndFormerNames() {
+    client.execute(
+        Sql.of(
+            """
+        INSERT INTO repositories (org, source, repo_id, name, version)
+        SELECT 'renamed', * FROM values(('github', 1, 'acme/Shop', 1), ('github', 1, 'acme/store', 2),
+            ('git', 90, 'acme/shop', 3), ('git', 91, 'acme/store', 4),
+            ('git', 92, 'acme/lib', 5), ('git', 93, 'acme/lib', 6))
+        """));
+
+    assertThat(new KnownNames(client).repositories("renamed"))
+        .isEqualTo(Map.of("acme/store", 1L, "acme/lib", 92L));
+  }
+
   /** A share of a count, such as that of agents, leads to that count. */
   private static void assertExplained(
       String explains, PanelFilter filter, Cell value, Cell counts) {
     String[] parts = (explains + ":").split(":", -1);
     Explanation explanation = Panels.explanations().get(parts[0]);
-    Map<String, String> parameters = new HashMap<>(filter.parameters());
-    parameters.put("series", parts[1]);
-    double total = client.query(explanation.totalSql(), parameters).at("/data/0/total").asDouble();
+    Sql query = filter.bind(explanation.totalSql()).bind("series", parts[1]);
+    double total = client.query(query).at("/data/0/total").asDouble();
     if (explains.startsWith("authors:")) {
       assertThat(counts.text()).as(explains).startsWith((long) total + " of ");
     } else {

@@ -11,27 +11,27 @@ import static dev.hookline.reports.setup.MetricGroup.TEAMS;
 import java.util.List;
 
 /**
- * A provider: how to connect it, and which of its events the numbers need.
+ * A provider: how to connect it, and which of its events the metrics need.
  *
  * @param name as in the column source
- * @param command connects it; {@code %s} stands for the organisation
- * @param about what it brings
- * @param note a limit to know of; may be empty
+ * @param command connects the source; {@code %s} stands for the organisation
+ * @param about what the source supplies
+ * @param note a limitation of the source; may be empty
  */
-record Source(
+record SourceGuide(
     String name, String title, String command, String about, String note, List<Kind> kinds) {
 
   /**
    * Events that are switched on together.
    *
    * @param types a regular expression for the column event_type
-   * @param advice what to do if none has arrived
+   * @param advice what to do if no such event has arrived
    */
   record Kind(String title, String types, String advice, List<MetricGroup> neededFor) {}
 
-  static final List<Source> ALL =
+  static final List<SourceGuide> ALL =
       List.of(
-          new Source(
+          new SourceGuide(
               "git",
               "A git clone",
               "hookline import git DIR --org %s",
@@ -41,7 +41,7 @@ record Source(
               List.of(
                   kind("Batches of commits", "commits", "Run the import.", LEAD_TIME),
                   kind("Batches of tags", "refs", "Run the import to its end.", FREQUENCY))),
-          new Source(
+          new SourceGuide(
               "github",
               "GitHub",
               "hookline connect github OWNER --org %s",
@@ -60,7 +60,7 @@ record Source(
                   gitHub("Workflow jobs", "workflow_job", CI),
                   gitHub("Issues", "issues", ISSUES, FAILURES),
                   gitHub("Memberships", "membership", TEAMS))),
-          new Source(
+          new SourceGuide(
               "gitlab",
               "GitLab",
               "hookline connect gitlab %s",
@@ -70,34 +70,34 @@ record Source(
                   + " cannot request them. 'hookline import git' adds the commits and tags from"
                   + " before the first event.",
               List.of(
-                  tick("Push events", "push", LEAD_TIME),
-                  tick("Tag push events", "tag_push", FREQUENCY),
-                  tick("Merge request events", "merge_request", LEAD_TIME, REVIEWS),
-                  tick("Comments", "note", REVIEWS),
-                  tick("Deployment events", "deployment", FREQUENCY, LEAD_TIME),
-                  tick("Releases events", "release", FREQUENCY),
-                  tick("Pipeline events", "pipeline", CI, FREQUENCY),
-                  tick("Job events", "build", CI),
-                  tick("Issues events", "issue|work_item", ISSUES, FAILURES))),
-          new Source(
+                  checkbox("Push events", "push", LEAD_TIME),
+                  checkbox("Tag push events", "tag_push", FREQUENCY),
+                  checkbox("Merge request events", "merge_request", LEAD_TIME, REVIEWS),
+                  checkbox("Comments", "note", REVIEWS),
+                  checkbox("Deployment events", "deployment", FREQUENCY, LEAD_TIME),
+                  checkbox("Releases events", "release", FREQUENCY),
+                  checkbox("Pipeline events", "pipeline", CI, FREQUENCY),
+                  checkbox("Job events", "build", CI),
+                  checkbox("Issues events", "issue|work_item", ISSUES, FAILURES))),
+          new SourceGuide(
               "jira",
               "Jira",
               "hookline connect jira %s",
               "Issues, and incidents by label or type.",
               "",
               List.of(
-                  tick("Issue created", "jira:issue_created", ISSUES, FAILURES),
-                  tick("Issue updated", "jira:issue_updated", ISSUES, FAILURES))),
-          new Source(
+                  checkbox("Issue created", "jira:issue_created", ISSUES, FAILURES),
+                  checkbox("Issue updated", "jira:issue_updated", ISSUES, FAILURES))),
+          new SourceGuide(
               "pagerduty",
               "PagerDuty",
               "hookline connect pagerduty %s",
               "Incidents, for the failure rate and the recovery time.",
               "",
               List.of(
-                  tick("incident.triggered", "incident\\.triggered", FAILURES),
-                  tick("incident.resolved", "incident\\.resolved", FAILURES))),
-          new Source(
+                  checkbox("incident.triggered", "incident\\.triggered", FAILURES),
+                  checkbox("incident.resolved", "incident\\.resolved", FAILURES))),
+          new SourceGuide(
               "api",
               "The API",
               "hookline connect api %s",
@@ -113,8 +113,8 @@ record Source(
                   kind("Incidents", "incident", "POST to /api/ORG/incidents.", FAILURES))));
 
   /** Returns a source whose events count for no metric, such as Standard Webhooks. */
-  static Source other(String name) {
-    return new Source(
+  static SourceGuide other(String name) {
+    return new SourceGuide(
         name, name, "", "Its events are stored, and count for no metric.", "", List.of());
   }
 
@@ -122,7 +122,7 @@ record Source(
     return new Kind(title, types, advice, List.of(neededFor));
   }
 
-  /** The App of {@code hookline connect} has all events already. */
+  /** Describes a GitHub event. The App of {@code hookline connect} subscribes to all of them. */
   private static Kind gitHub(String title, String types, MetricGroup... neededFor) {
     return kind(
         title,
@@ -131,8 +131,8 @@ record Source(
         neededFor);
   }
 
-  /** The title is that of the checkbox at the provider. */
-  private static Kind tick(String title, String types, MetricGroup... neededFor) {
+  /** Describes events that have a checkbox with this title in the provider's webhook form. */
+  private static Kind checkbox(String title, String types, MetricGroup... neededFor) {
     return kind(title, types, "If you use them, tick “" + title + "” in the webhook.", neededFor);
   }
 }

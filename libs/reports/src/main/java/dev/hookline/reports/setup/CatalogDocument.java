@@ -1,14 +1,14 @@
-package dev.hookline.cli.catalog;
+package dev.hookline.reports.setup;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.reports.setup.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,8 +52,13 @@ public record CatalogDocument(String organisation, JsonNode json) {
     try {
       return new CatalogDocument(organisation, JSON.readTree(document));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the stored catalog is not JSON: " + document, e);
+      throw new IllegalStateException("the catalog is not JSON; apply it again", e);
     }
+  }
+
+  /** Returns this document with another value for one key. */
+  CatalogDocument with(String key, JsonNode value) {
+    return new CatalogDocument(organisation, json.<ObjectNode>deepCopy().set(key, value));
   }
 
   /** Returns what the document means, with the defaults filled in. */
@@ -83,15 +88,15 @@ public record CatalogDocument(String organisation, JsonNode json) {
    * @return lines such as {@code + teams.core: [ada]}; empty if they are equal
    */
   public List<String> changesTo(CatalogDocument next) {
-    Map<String, String> before = entries();
-    Map<String, String> after = next.entries();
-    Set<String> paths = new LinkedHashSet<>(before.keySet());
-    paths.addAll(after.keySet());
+    Map<String, String> oldEntries = entries();
+    Map<String, String> newEntries = next.entries();
+    Set<String> paths = new LinkedHashSet<>(oldEntries.keySet());
+    paths.addAll(newEntries.keySet());
     List<String> changes = new ArrayList<>();
     for (String path : paths) {
-      if (!Objects.equals(before.get(path), after.get(path))) {
-        changes.addAll(line("- ", path, before));
-        changes.addAll(line("+ ", path, after));
+      if (!Objects.equals(oldEntries.get(path), newEntries.get(path))) {
+        changes.addAll(line("- ", path, oldEntries));
+        changes.addAll(line("+ ", path, newEntries));
       }
     }
     return changes;

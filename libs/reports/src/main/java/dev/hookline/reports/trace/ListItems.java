@@ -1,5 +1,6 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Section;
 import dev.hookline.reports.trace.TracePage.Status;
@@ -8,17 +9,17 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Lists changes, deployments and incidents on the page of another object. */
-record Items(Words words) {
+record ListItems(Wording wording) {
 
   static String link(ResultRow deployment) {
     return "deployment:" + deployment.text("deployment_key");
   }
 
   static Status statusOfDeployment(ResultRow deployment) {
-    if (deployment.is("failed")) {
+    if (deployment.isTrue("failed")) {
       return new Status("Failed", "bad");
     }
-    if (deployment.time("succeeded_at") != null) {
+    if (deployment.has("succeeded_at")) {
       return new Status("Succeeded", "good");
     }
     return switch (deployment.text("state")) {
@@ -30,9 +31,7 @@ record Items(Words words) {
   }
 
   static Status statusOfIncident(ResultRow incident) {
-    return incident.time("resolved_at") == null
-        ? new Status("Open", "bad")
-        : new Status("Resolved", "");
+    return incident.has("resolved_at") ? new Status("Resolved", "") : new Status("Open", "bad");
   }
 
   Item deployment(String name, ResultRow deployment) {
@@ -41,28 +40,26 @@ record Items(Words words) {
         link(deployment),
         "to " + deployment.text("environment"),
         statusOfDeployment(deployment),
-        words.time(deployment.firstTime("succeeded_at", "created_at")));
+        wording.time(deployment.time("live_at")));
   }
 
   Section changes(String title, List<ResultRow> changes, ResultRow deployment, String ifEmpty) {
-    Instant live = deployment.firstTime("succeeded_at", "created_at");
+    Instant live = deployment.time("live_at");
     return section(
         title,
         changes,
         ifEmpty,
         change ->
             new Item(
-                Words.changeName(change),
+                Wording.changeName(change),
                 "change:" + change.text("change_key"),
                 change.text("title"),
-                change.time("reverted_at") == null
-                    ? new Status("Deployed", "")
-                    : new Status("Reverted", "bad"),
+                change.has("reverted_at") ? ChangeState.REVERTED.tag() : new Status("Deployed", ""),
                 "%s %s, %s before the deployment"
                     .formatted(
-                        change.number("number") == null ? "Pushed" : "Merged",
-                        words.time(change.firstTime("merged_at")),
-                        Words.duration(change.firstTime("merged_at"), live))));
+                        change.has("number") ? "Merged" : "Pushed",
+                        wording.time(change.time("merged_at")),
+                        Wording.duration(change.time("merged_at"), live))));
   }
 
   Section incidents(List<ResultRow> incidents, String ifEmpty) {
@@ -70,16 +67,16 @@ record Items(Words words) {
   }
 
   private Item incident(ResultRow incident) {
-    Instant opened = incident.firstTime("opened_at");
-    Instant resolved = incident.time("resolved_at");
+    Instant opened = incident.time("opened_at");
+    Instant resolved = incident.timeOrNull("resolved_at");
     return new Item(
-        Words.incidentName(incident),
+        Wording.incidentName(incident),
         "incident:" + incident.text("incident_key"),
         incident.text("title"),
         statusOfIncident(incident),
         "Opened "
-            + words.time(opened)
-            + (resolved == null ? "" : ", resolved after " + Words.duration(opened, resolved)));
+            + wording.time(opened)
+            + (resolved == null ? "" : ", resolved after " + Wording.duration(opened, resolved)));
   }
 
   private static Section section(

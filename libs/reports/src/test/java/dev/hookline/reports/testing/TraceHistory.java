@@ -1,9 +1,9 @@
-package dev.hookline.console;
+package dev.hookline.reports.testing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.factstore.FactStore;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.JiraStatus;
@@ -14,8 +14,6 @@ import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import java.net.URI;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,9 +24,11 @@ import java.util.List;
 import java.util.UUID;
 
 /** Three weeks of a monorepo with the services cart and web, and of a hostile repository. */
-final class TraceHistory {
+public final class TraceHistory {
+  public static final String ORG = "traced";
+
   /** HTML, an override that would reverse the text after it, and a word that cannot wrap. */
-  static final String HOSTILE =
+  private static final String HOSTILE =
       "</script><img src=x onerror=alert(1)> " + (char) 0x202E + "evil " + "W".repeat(5_000);
 
   private static final String CATALOG =
@@ -48,23 +48,27 @@ final class TraceHistory {
 
   private TraceHistory() {}
 
-  /** Creates the database with its facts. */
-  static void create(EmbeddedClickHouse server, String database) {
+  /** Adds the events and the catalog as the organisation {@link #ORG}. */
+  public static SimulatedDatabase addTo(SimulatedDatabase database) {
     TraceHistory history = new TraceHistory();
     history.addSlowReview();
     history.addRevert();
     history.addUnfinished();
     history.addHostile();
-    SimulatedDatabase.create(server, database, history.webhooks.stream());
-    ClickHouseClient writer =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            server.writerPassword(),
-            database);
-    writer.text(
-        "INSERT INTO catalogs (org, document, version) SELECT 'acme', '" + CATALOG + "', 2", "TSV");
-    FactStore.updateAll(writer);
+    return database.add(ORG, history.webhooks.stream()).applyCatalog(ORG, CATALOG);
+  }
+
+  /** Returns the key of a pull request of acme/shop. */
+  public static String changeKey(ClickHouseClient clickhouse, int number) {
+    String query =
+        """
+        SELECT change_key FROM fact_pull_requests
+        WHERE org = {org:String} AND repo_name = 'acme/shop' AND number = {number:UInt64}
+        """;
+    return clickhouse
+        .query(Sql.of(query).bind("org", ORG).bind("number", number))
+        .at("/data/0/change_key")
+        .asText();
   }
 
   /** shop#1 for SHOP-1 waits six days for its review, and then breaks web. */

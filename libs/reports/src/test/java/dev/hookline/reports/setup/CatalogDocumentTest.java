@@ -1,11 +1,10 @@
-package dev.hookline.cli.catalog;
+package dev.hookline.reports.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.SettingException;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.reports.setup.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

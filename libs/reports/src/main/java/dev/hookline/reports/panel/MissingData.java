@@ -1,0 +1,53 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Optional;
+
+/** Data without which a DORA metric has no value, and how to supply that data. */
+enum MissingData {
+  DEPLOYMENTS(
+      "no deployments",
+      "No production deployment is known for this time and filter. An import may still be"
+          + " running: 'hookline logs worker' shows its progress. If there were"
+          + " deployments, name their workflow, tags or releases under 'deployments' in the catalog"
+          + " (docs/connect/catalog.md). Or report them to the API (docs/connect/api.md)."
+          + " The page Setup and 'hookline catalog suggest' propose entries."),
+  CHANGES(
+      "no changes",
+      "The deployments delivered no change that counts, so the lead time is unknown. A deployment"
+          + " needs its repository and commit (docs/connect/api.md), and the repository must send"
+          + " its pushes and pull requests. The column why_not of v_changes has each reason."),
+  FAILURES(
+      "no source of failures",
+      "Failures are unknown: no incident, rollback or revert has ever been seen here."
+          + " Name your incidents' labels or types under 'incidents' in the"
+          + " catalog (docs/connect/catalog.md). Or connect PagerDuty, or report incidents to"
+          + " the API (docs/connect/api.md).");
+
+  final String label;
+  final String note;
+
+  MissingData(String label, String note) {
+    this.label = label;
+    this.note = note;
+  }
+
+  /** Returns what a metric lacks, given the row of internal_dora_metrics for the selected range. */
+  static Optional<MissingData> of(DoraMetric metric, JsonNode total) {
+    boolean hasDeployments = total.path("deployments").asLong() > 0;
+    // A later region of a rollout can deploy a change, while the rollout counts in an earlier
+    // range.
+    if (metric == DoraMetric.LEAD_TIME && total.path("changes").asLong() > 0) {
+      return Optional.empty();
+    }
+    if (!hasDeployments) {
+      return Optional.of(DEPLOYMENTS);
+    }
+    return switch (metric) {
+      case DEPLOYMENT_FREQUENCY -> Optional.empty();
+      case LEAD_TIME -> Optional.of(CHANGES);
+      default ->
+          total.path("failure_signs").asLong() == 0 ? Optional.of(FAILURES) : Optional.empty();
+    };
+  }
+}

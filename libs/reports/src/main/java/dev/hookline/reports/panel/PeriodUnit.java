@@ -1,0 +1,49 @@
+package dev.hookline.reports.panel;
+
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Period;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The length of one point of a chart. The constants are in ascending order. */
+public enum PeriodUnit {
+  DAY(Period.ofDays(1)),
+  WEEK(Period.ofWeeks(1)),
+  MONTH(Period.ofMonths(1)),
+  QUARTER(Period.ofMonths(3)),
+  YEAR(Period.ofYears(1));
+
+  final Period length;
+
+  PeriodUnit(Period length) {
+    this.length = length;
+  }
+
+  /** Parses a name such as {@code week}, or throws a {@link ParameterException}. */
+  public static PeriodUnit parse(String name) {
+    List<String> names = Stream.of(values()).map(PeriodUnit::toString).toList();
+    return valueOf(KnownNames.validate("period", name, names).toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the first day of the period that contains a time. */
+  LocalDate firstDay(Instant time, ZoneId zone) {
+    LocalDate day = LocalDate.ofInstant(time, zone);
+    return switch (this) {
+      case DAY -> day;
+      case WEEK -> day.with(DayOfWeek.MONDAY);
+      case MONTH -> day.withDayOfMonth(1);
+      case QUARTER -> day.withDayOfMonth(1).with(day.getMonth().firstMonthOfQuarter());
+      case YEAR -> day.withDayOfYear(1);
+    };
+  }
+
+  /** Returns the name in URLs, options and SQL, such as {@code week}. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.hookline.reports.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A row of a query result. A column that the row does not have reads as NULL. */
+public record ResultRow(JsonNode json) {
+  public static final ResultRow MISSING = new ResultRow(MissingNode.getInstance());
+
+  /** Runs a SELECT that has no SETTINGS clause. The rows have their times in ISO 8601. */
+  public static List<ResultRow> query(ClickHouseClient clickhouse, Sql select) {
+    Sql withIsoTimes =
+        new Sql(select.text() + " SETTINGS date_time_output_format = 'iso'", select.parameters());
+    return clickhouse.query(withIsoTimes).path("data").valueStream().map(ResultRow::new).toList();
+  }
+
+  /** Returns how many rows a query found before its LIMIT, from the column {@code total}. */
+  public static long total(List<ResultRow> rows) {
+    return rows.isEmpty() ? 0 : rows.get(0).json.path("total").asLong();
+  }
+
+  /** Returns a row with the columns of this row and of another row. Both rows must exist. */
+  public ResultRow join(ResultRow other) {
+    return new ResultRow(json.<ObjectNode>deepCopy().setAll((ObjectNode) other.json));
+  }
+
+  public boolean exists() {
+    return !json.isMissingNode();
+  }
+
+  /** Returns whether the column is not NULL. */
+  public boolean has(String column) {
+    return json.hasNonNull(column);
+  }
+
+  /** Returns the column as a string, which is empty for NULL. */
+  public String text(String column) {
+    return has(column) ? json.get(column).asText() : "";
+  }
+
+  public @Nullable String textOrNull(String column) {
+    return has(column) ? text(column) : null;
+  }
+
+  public List<String> texts(String column) {
+    return json.path(column).valueStream().map(JsonNode::asText).toList();
+  }
+
+  public boolean isTrue(String column) {
+    return json.path(column).asBoolean();
+  }
+
+  /** Returns the column as a number, which is 0 for NULL. */
+  public long number(String column) {
+    return json.path(column).asLong();
+  }
+
+  public @Nullable Instant timeOrNull(String column) {
+    return has(column) ? time(column) : null;
+  }
+
+  /** Returns the first of the columns that is not NULL. The last column must not be nullable. */
+  public Instant time(String... columns) {
+    return Instant.parse(text(Stream.of(columns).filter(this::has).findFirst().orElseThrow()));
+  }
+}

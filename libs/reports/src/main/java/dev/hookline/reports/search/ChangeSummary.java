@@ -1,0 +1,137 @@
+package dev.hookline.reports.search;
+
+import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.search.SearchResult.Live;
+import dev.hookline.reports.trace.ChangeStatus;
+import dev.hookline.reports.trace.LongestWait;
+import dev.hookline.reports.trace.Wording;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the status of a change into the words of a search result. */
+record ChangeSummary(ChangeStatus status, ZoneId zone) {
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
+  private static final int MAX_NAMED_SERVICES = 5;
+
+  /** The values of {@code why_not} that do not explain why a deployment is missing. */
+  private static final Set<String> UNINFORMATIVE_REASONS = Set.of("", "bot", "not deployed yet");
+
+  SearchResult.Change toResult(Instant now) {
+    ResultRow row = status.row();
+    return new SearchResult.Change(
+        row.text("change_key"),
+        Wording.changeName(row),
+        row.text("title"),
+        row.text("url"),
+        row.texts("issue_keys"),
+        status.state(),
+        since(),
+        summary(),
+        live(),
+        status.pendingServices(),
+        row.textOrNull("reverted_by"),
+        LongestWait.of(status, now));
+  }
+
+  /** Returns when the change got its state, or null if that is unknown. */
+  private @Nullable String since() {
+    ResultRow row = status.row();
+    return switch (status.state()) {
+      case DRAFT -> row.text("created_at");
+      case WAITING_FOR_REVIEW -> row.text(row.has("ready_at") ? "ready_at" : "created_at");
+      case IN_REVIEW -> row.text("first_review_at");
+      case APPROVED -> row.text("approved_at");
+      case CLOSED -> row.textOrNull("closed_at");
+      case MERGED -> row.text("merged_at");
+      case LIVE, PARTLY_LIVE -> live().stream().map(Live::since).findFirst().orElse(null);
+      case ROLLED_BACK -> null;
+      case REVERTED -> row.text("reverted_at");
+    };
+  }
+
+  private String summary() {
+    String since = since() == null ? "" : format(since());
+    return switch (status.state()) {
+      case DRAFT -> "a draft, opened on " + since;
+      case WAITING_FOR_REVIEW -> "waiting for review since " + since;
+      case IN_REVIEW -> "in review since " + since;
+      case APPROVED -> "approved on " + since + ", not yet merged";
+      case CLOSED -> "closed without a merge" + (since.isEmpty() ? "" : " on " + since);
+      case MERGED -> status.mergeVerb() + " on " + since + whyNotDeployed();
+      case LIVE -> liveIn();
+      case PARTLY_LIVE -> liveIn() + "; " + missingIn();
+      case ROLLED_BACK ->
+          "deployed on "
+              + format(status.deployments().get(0).text("live_at"))
+              + ", then "
+              + missingIn();
+      case REVERTED ->
+          "reverted by "
+              + revertName()
+              + " on "
+              + since
+              + (live().isEmpty() ? "" : ", but still " + liveIn());
+    };
+  }
+
+  private List<Live> live() {
+    return status.liveDeployments().stream()
+        .map(row -> new Live(row.text("service"), row.text("live_at"), row.text("deployment_key")))
+        .toList();
+  }
+
+  private String liveIn() {
+    List<String> services =
+        live().stream().map(live -> live.service() + " since " + format(live.since())).toList();
+    boolean isGuess = status.row().text("link_method").equals("time");
+    return "live in "
+        + list(services)
+        + (isGuess ? " (judged by time, because a commit is unknown)" : "");
+  }
+
+  private String missingIn() {
+    StringJoiner clauses = new StringJoiner("; ");
+    if (!status.rolledBackServices().isEmpty()) {
+      clauses.add("rolled back in " + list(status.rolledBackServices()));
+    }
+    if (!status.pendingServices().isEmpty()) {
+      clauses.add("not yet live in " + list(status.pendingServices()));
+    }
+    return clauses.toString();
+  }
+
+  private String whyNotDeployed() {
+    if (!status.pendingServices().isEmpty()) {
+      return ", " + missingIn();
+    }
+    String reason = status.row().text("why_not");
+    return "; no deployment of it is known"
+        + (UNINFORMATIVE_REASONS.contains(reason) ? "" : " (" + reason + ")");
+  }
+
+  /** Names the revert from its key, which ends with a pull request's number or a commit SHA. */
+  private String revertName() {
+    String key = status.row().text("reverted_by");
+    String id = key.substring(key.lastIndexOf(':') + 1);
+    return status.row().text("repo_name")
+        + (id.matches("\\d{1,18}") ? "#" + id : "@" + Wording.shortSha(id));
+  }
+
+  private static String list(List<String> services) {
+    int omitted = services.size() - MAX_NAMED_SERVICES;
+    return services.stream().limit(MAX_NAMED_SERVICES).collect(Collectors.joining(", "))
+        + (omitted > 0 ? " and " + omitted + " more" : "");
+  }
+
+  private String format(String time) {
+    return MINUTE.format(Instant.parse(time).atZone(zone));
+  }
+}

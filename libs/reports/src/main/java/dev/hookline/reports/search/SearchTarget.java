@@ -1,0 +1,62 @@
+package dev.hookline.reports.search;
+
+import dev.hookline.clients.clickhouse.Sql;
+
+/** A kind of object that the search finds, with its table and the columns that it reads. */
+enum SearchTarget {
+  PULL_REQUESTS(
+      "fact_pull_requests",
+      "created_at",
+      """
+      scope, change_key, repo_name, number, title, url, issue_keys, first_commit_at, merged_at,
+      coding_seconds, pickup_seconds, review_seconds, state, draft, created_at, ready_at,
+      first_review_at, approved_at, closed_at"""),
+  DIRECT_COMMITS(
+      "fact_changes",
+      "merged_at",
+      """
+      scope, change_key, repo_name, id, title, url, issue_keys, first_commit_at, merged_at,
+      coding_seconds, merged_at AS created_at"""),
+  ISSUES("fact_issues", "created_at", "issue_key AS key, title, status, url, created_at"),
+  INCIDENTS(
+      "fact_incidents",
+      "opened_at",
+      "incident_key AS key, issue_key AS name, title, service, opened_at, resolved_at, url"),
+  DEPLOYMENTS(
+      "fact_deployments",
+      "created_at",
+      """
+      deployment_key AS key, service, environment, sha, state, failed, url,
+      ifNull(succeeded_at, created_at) AS at""");
+
+  /**
+   * The subquery reads only the columns of the condition, and merges nothing. The outer query then
+   * reads the few rows that the subquery found, and drops rows whose newest version does not match.
+   */
+  private static final String NEWEST_MATCHES =
+      """
+      SELECT %1$s FROM %2$s FINAL
+      PREWHERE org = {org:String} AND (scope, row_id) IN (
+          SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND (%3$s)
+          ORDER BY %4$s DESC, row_id LIMIT 500)
+      WHERE %3$s
+      ORDER BY %4$s DESC, row_id LIMIT {limit:UInt32}
+      """;
+
+  private final String table;
+  private final String timeColumn;
+  private final String columns;
+
+  SearchTarget(String table, String timeColumn, String columns) {
+    this.table = table;
+    this.timeColumn = timeColumn;
+    this.columns = columns;
+  }
+
+  /** Returns the query for the newest rows that meet a condition of {@link SearchQuery}. */
+  Sql newestMatches(String condition) {
+    String filter =
+        this == DIRECT_COMMITS ? "kind = 'commit' AND (%s)".formatted(condition) : condition;
+    return Sql.of(NEWEST_MATCHES.formatted(columns, table, filter, timeColumn));
+  }
+}

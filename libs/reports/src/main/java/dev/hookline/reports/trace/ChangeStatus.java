@@ -1,0 +1,103 @@
+package dev.hookline.reports.trace;
+
+import dev.hookline.reports.query.ResultRow;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides where a change is, for the search and for the page of the change.
+ *
+ * @param change the row of {@code fact_changes}; missing before the merge
+ * @param pullRequest the row of {@code fact_pull_requests}; missing for a direct commit
+ * @param deployments the first deployment of the change to each service, oldest first
+ */
+public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultRow> deployments) {
+
+  public ChangeState state() {
+    if (!change.exists()) {
+      return stateBeforeMerge();
+    }
+    if (change.has("reverted_at")) {
+      return ChangeState.REVERTED;
+    }
+    if (liveServices().isEmpty()) {
+      return deployments.isEmpty() ? ChangeState.MERGED : ChangeState.ROLLED_BACK;
+    }
+    return isPartlyLive() ? ChangeState.PARTLY_LIVE : ChangeState.LIVE;
+  }
+
+  private ChangeState stateBeforeMerge() {
+    if (endedAt() != null) {
+      return ChangeState.CLOSED;
+    }
+    if (pullRequest.isTrue("draft")) {
+      return ChangeState.DRAFT;
+    }
+    if (pullRequest.has("approved_at")) {
+      return ChangeState.APPROVED;
+    }
+    return pullRequest.has("first_review_at")
+        ? ChangeState.IN_REVIEW
+        : ChangeState.WAITING_FOR_REVIEW;
+  }
+
+  /** Returns whether some of its services run the change, but not all. */
+  boolean isPartlyLive() {
+    return !liveServices().isEmpty()
+        && !(pendingServices().isEmpty() && rolledBackServices().isEmpty());
+  }
+
+  List<String> liveServices() {
+    return change.texts("live_services");
+  }
+
+  /** Returns the services that have not deployed the change yet. */
+  public List<String> pendingServices() {
+    return change.texts("pending_services");
+  }
+
+  /** Returns the services that deployed the change, and no longer run it. */
+  public List<String> rolledBackServices() {
+    return deployments.stream()
+        .map(deployment -> deployment.text("service"))
+        .filter(Predicate.not(liveServices()::contains))
+        .toList();
+  }
+
+  /** Returns the deployments of the services that still run the change, oldest first. */
+  public List<ResultRow> liveDeployments() {
+    List<String> liveServices = liveServices();
+    return deployments.stream()
+        .filter(deployment -> liveServices.contains(deployment.text("service")))
+        .toList();
+  }
+
+  /** Returns a row with the columns that changes and pull requests share. */
+  public ResultRow row() {
+    return change.exists() ? change : pullRequest;
+  }
+
+  /** Returns the start of the lead time: the first commit, unless that is dated too late. */
+  Instant startedAt() {
+    ResultRow row = pullRequest.exists() ? pullRequest : change;
+    String latest = pullRequest.exists() ? "created_at" : "merged_at";
+    return Collections.min(List.of(row.time("first_commit_at", latest), row.time(latest)));
+  }
+
+  /** Returns when the change was merged, pushed or closed; null while it is open. */
+  @Nullable Instant endedAt() {
+    if (change.exists()) {
+      return change.time("merged_at");
+    }
+    boolean isOpen = pullRequest.text("state").equals("open");
+    return isOpen ? null : pullRequest.time("closed_at", "created_at");
+  }
+
+  /** Returns "merged", or "pushed" for a direct commit. */
+  public String mergeVerb() {
+    return pullRequest.exists() ? "merged" : "pushed";
+  }
+}

@@ -1,0 +1,267 @@
+package dev.hookline.reports.trace;
+
+import static java.util.stream.Collectors.toMap;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.reports.query.ResultRow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The queries of the trace pages, for one organisation. Every list has a limit.
+ *
+ * <p>A view would merge all rows of the organisation before it filters them. So most queries state
+ * their condition twice. The subquery finds the primary keys from a few columns, and FINAL merges
+ * only their granules. The outer condition then drops rows whose newest version no longer matches.
+ */
+record FactQueries(ClickHouseClient clickhouse, String org) {
+  static final int MAX_LISTED = 100;
+  private static final int MAX_DRAWN = 300;
+  private static final int MAX_TICKETS = 3;
+
+  private static final String CHANGE_COLUMNS =
+      """
+      scope, change_key, source, repo_id, repo_name, number, id, leftUTF8(title, 400) AS title, url,
+      author_login, author_kind, teams, services, issue_keys, assistant, counted, why_not,
+      first_commit_at, merged_at, coding_seconds, pickup_seconds, review_seconds, lead_seconds""";
+  private static final String DEPLOYMENT_COLUMNS =
+      """
+      scope, deployment_key, source, repo_name, deployment_id, service, environment, state, method,
+      created_at, succeeded_at, ifNull(succeeded_at, created_at) AS live_at, is_production, sha,
+      failed, failure, last_failed_at, recovered_at, incidents, is_rollback, is_rework, counted,
+      why_not, url, entity_id, rollout_id""";
+  private static final String INCIDENT_COLUMNS =
+      """
+      incident_key, issue_key, leftUTF8(title, 400) AS title, services, service, opened_at,
+      resolved_at, deployment_key, link_method, counted, why_not, url, entity_id""";
+
+  ResultRow change(String key) {
+    String columns =
+        "sha, link_method, deployment_keys, pending_services, live_services, reverted_at, reverted_by";
+    return byKey("fact_changes", "change_key", key, CHANGE_COLUMNS, columns);
+  }
+
+  ResultRow pullRequest(String key) {
+    String columns =
+        """
+        state, draft, base_ref, head_ref, head_sha, commit_shas, created_at, ready_at,
+        first_review_at, approved_at, closed_at, additions, deletions, changed_files""";
+    return byKey("fact_pull_requests", "change_key", key, CHANGE_COLUMNS, columns);
+  }
+
+  ResultRow deployment(String key) {
+    return byKey("fact_deployments", "deployment_key", key, DEPLOYMENT_COLUMNS);
+  }
+
+  ResultRow incident(String key) {
+    return byKey("fact_incidents", "incident_key", key, INCIDENT_COLUMNS);
+  }
+
+  private ResultRow byKey(String table, String keyColumn, String key, String... columns) {
+    String query =
+        """
+        SELECT %1$s FROM %2$s FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND %3$s = {key:String})
+        WHERE %3$s = {key:String}
+        ORDER BY version DESC LIMIT 1
+        """
+            .formatted(String.join(", ", columns), table, keyColumn);
+    return key.isEmpty() ? ResultRow.MISSING : firstRow(Sql.of(query).bind("key", key));
+  }
+
+  List<ResultRow> deploymentsOf(ResultRow change) {
+    String query =
+        """
+        SELECT %s FROM fact_deployments FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_deployments
+            WHERE org = {org:String} AND scope = {scope:String} AND deployment_key IN {keys:Array(String)})
+        WHERE deployment_key IN {keys:Array(String)}
+        ORDER BY live_at, deployment_key LIMIT {max_listed:UInt32}
+        """
+            .formatted(DEPLOYMENT_COLUMNS);
+    return rowsForKeys(bindColumns(query, change, "scope"), change.texts("deployment_keys"));
+  }
+
+  List<ResultRow> changesOf(ResultRow deployment) {
+    String query =
+        """
+        SELECT change_key, repo_name, number, id, leftUTF8(title, 400) AS title, merged_at, reverted_at,
+            count() OVER () AS total
+        FROM fact_changes FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_changes
+            WHERE org = {org:String} AND scope = {scope:String} AND has(deployment_keys, {deployment_key:String}))
+        WHERE has(deployment_keys, {deployment_key:String})
+        ORDER BY merged_at DESC, change_key LIMIT {max_listed:UInt32}
+        """;
+    return rows(bindColumns(query, deployment, "scope", "deployment_key"));
+  }
+
+  List<ResultRow> incidentsOf(List<ResultRow> deployments) {
+    String query =
+        """
+        SELECT %s, count() OVER () AS total FROM fact_incidents FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_incidents
+            WHERE org = {org:String} AND deployment_key IN {keys:Array(String)})
+        WHERE deployment_key IN {keys:Array(String)}
+        ORDER BY opened_at, incident_key LIMIT {max_listed:UInt32}
+        """
+            .formatted(INCIDENT_COLUMNS);
+    List<ResultRow> withIncidents =
+        deployments.stream().filter(deployment -> deployment.number("incidents") > 0).toList();
+    return rowsForKeys(Sql.of(query), distinctValues(withIncidents, "deployment_key"));
+  }
+
+  /**
+   * Returns the service's previous or next deployment, to production or to the same environment.
+   */
+  ResultRow neighbour(ResultRow deployment, boolean isNext) {
+    String query =
+        """
+        SELECT deployment_key, service, environment, state, succeeded_at, failed,
+            ifNull(succeeded_at, created_at) AS live_at
+        FROM fact_deployments FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_deployments
+            WHERE org = {org:String} AND service = {service:String}
+                AND (ifNull(succeeded_at, created_at), deployment_key) %1$s ({at:DateTime64(3, 'UTC')}, {deployment_key:String}))
+        WHERE service = {service:String}
+            AND if({is_production:Bool}, is_production, environment = {environment:String})
+            AND (live_at, deployment_key) %1$s ({at:DateTime64(3, 'UTC')}, {deployment_key:String})
+        ORDER BY (live_at, deployment_key) %2$s LIMIT 1
+        """
+            .formatted(isNext ? ">" : "<", isNext ? "ASC" : "DESC");
+    return firstRow(
+        bindColumns(query, deployment, "service", "is_production", "environment", "deployment_key")
+            .bind("at", deployment.time("live_at")));
+  }
+
+  /** Returns the first success of a deployment's rollout, which has the changes and incidents. */
+  ResultRow firstOfRollout(ResultRow deployment) {
+    String query =
+        """
+        SELECT %s FROM fact_deployments FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_deployments
+            WHERE org = {org:String} AND scope = {scope:String} AND deployment_id = {rollout_id:String})
+        WHERE service = {service:String} AND deployment_id = {rollout_id:String}
+        ORDER BY live_at, deployment_key LIMIT 1
+        """
+            .formatted(DEPLOYMENT_COLUMNS);
+    return firstRow(bindColumns(query, deployment, "scope", "service", "rollout_id"));
+  }
+
+  List<ResultRow> reviewsOf(ResultRow pullRequest) {
+    String query =
+        """
+        SELECT submitted_at, state, person, count() OVER () AS total FROM fact_reviews FINAL
+        WHERE org = {org:String} AND scope = {scope:String}
+            AND repo_id = {repo_id:UInt64} AND number = {number:UInt64}
+        ORDER BY submitted_at, id LIMIT {max_drawn:UInt32}
+        """;
+    return pullRequest.exists()
+        ? rows(bindColumns(query, pullRequest, "scope", "repo_id", "number"))
+        : List.of();
+  }
+
+  /**
+   * Returns the CI runs for a change's commits, and for its branch while the change was open. A
+   * branch name may be reused later, and a fork's branch may have the name of the base branch.
+   */
+  List<ResultRow> runsOf(ChangeStatus status, Instant now) {
+    String query =
+        """
+        SELECT workflow, attempt, conclusion, started_at, finished_at, url, count() OVER () AS total
+        FROM fact_workflow_runs FINAL
+        WHERE org = {org:String} AND scope = concat('ci/', {source:String}, '/', {repo_id:String})
+            AND event <> 'schedule'
+            AND (head_sha <> '' AND head_sha IN {shas:Array(String)}
+                OR branch <> '' AND branch = {branch:String}
+                    AND started_at BETWEEN {from:DateTime64(3, 'UTC')} AND {to:DateTime64(3, 'UTC')})
+        ORDER BY started_at, run_id, attempt LIMIT {max_drawn:UInt32}
+        """;
+    ResultRow pullRequest = status.pullRequest();
+    String branch = pullRequest.text("head_ref");
+    Set<String> shas = new TreeSet<>(pullRequest.texts("commit_shas"));
+    shas.addAll(List.of(pullRequest.text("head_sha"), status.change().text("sha")));
+    return rows(
+        bindColumns(query, status.row(), "source", "repo_id")
+            .bind("shas", shas)
+            .bind("branch", branch.equals(pullRequest.text("base_ref")) ? "" : branch)
+            .bind("from", status.startedAt())
+            .bind("to", pullRequest.has("closed_at") ? pullRequest.time("closed_at") : now));
+  }
+
+  List<ResultRow> tickets(List<String> keys) {
+    String query =
+        """
+        SELECT scope, issue_key, leftUTF8(title, 400) AS title, created_at, resolved_at,
+            count() OVER () AS total
+        FROM fact_issues FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM fact_issues WHERE org = {org:String} AND issue_key IN {keys:Array(String)})
+        WHERE issue_key IN {keys:Array(String)}
+        ORDER BY created_at, issue_key LIMIT {max_tickets:UInt32}
+        """;
+    return rowsForKeys(Sql.of(query).bind("max_tickets", MAX_TICKETS), keys);
+  }
+
+  /** Returns the transitions of tickets into a status that means "in progress", oldest first. */
+  List<ResultRow> startsOf(List<ResultRow> tickets) {
+    String query =
+        """
+        SELECT issue_key, at FROM fact_issue_transitions FINAL
+        WHERE org = {org:String} AND scope IN {scopes:Array(String)}
+            AND issue_key IN {keys:Array(String)} AND to_category = 'indeterminate'
+        ORDER BY at LIMIT {max_drawn:UInt32}
+        """;
+    return rowsForKeys(
+        Sql.of(query).bind("scopes", distinctValues(tickets, "scope")),
+        distinctValues(tickets, "issue_key"));
+  }
+
+  /** Returns the login of each reviewer, by the column {@code person}. */
+  Map<String, String> loginsOf(List<ResultRow> reviews, String source) {
+    String query =
+        """
+        SELECT person, min(login) AS first_login FROM v_accounts
+        WHERE org = {org:String} AND source = {source:String} AND person IN {keys:Array(String)}
+        GROUP BY person
+        """;
+    return rowsForKeys(Sql.of(query).bind("source", source), distinctValues(reviews, "person"))
+        .stream()
+        .collect(toMap(row -> row.text("person"), row -> row.text("first_login")));
+  }
+
+  /** Binds each named column of a row to the parameter of the same name. */
+  private static Sql bindColumns(String query, ResultRow row, String... columns) {
+    return Sql.of(query).bindAll(Stream.of(columns).collect(toMap(column -> column, row::text)));
+  }
+
+  private static List<String> distinctValues(List<ResultRow> rows, String column) {
+    return rows.stream().map(row -> row.text(column)).distinct().toList();
+  }
+
+  /** Binds the parameter {@code keys}. Sends no query if there are no keys. */
+  private List<ResultRow> rowsForKeys(Sql query, List<String> keys) {
+    return keys.isEmpty() ? List.of() : rows(query.bind("keys", keys));
+  }
+
+  private ResultRow firstRow(Sql query) {
+    return rows(query).stream().findFirst().orElse(ResultRow.MISSING);
+  }
+
+  private List<ResultRow> rows(Sql query) {
+    return ResultRow.query(
+        clickhouse,
+        query.bind("org", org).bind("max_listed", MAX_LISTED).bind("max_drawn", MAX_DRAWN));
+  }
+}

@@ -1,0 +1,218 @@
+package dev.hookline.reports.trace;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.search.Search;
+import dev.hookline.reports.search.SearchResult;
+import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The pages of a change, a deployment and an incident as data, on {@link TraceHistory}. */
+class TraceReaderIT {
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Instant NOW = Instant.now();
+
+  private static ClickHouseClient analyst;
+  private static TraceReader reader;
+
+  /** The page of each pull request of acme/shop, from number 1. */
+  private static List<TracePage> pages;
+
+  @BeforeAll
+  static void insertAndRead() {
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    TraceHistory.addTo(new SimulatedDatabase(database.writer())).computeFacts();
+    analyst = database.analyst();
+    reader = reader(TraceHistory.ORG, PeopleVisibility.VISIBLE);
+    pages =
+        IntStream.rangeClosed(1, 6)
+            .mapToObj(number -> reader.change(key(number)).orElseThrow())
+            .toList();
+  }
+
+  @Test
+  void aChangeSaysWhetherItIsLiveAndListsItsSteps() {
+    TracePage page = pages.get(0);
+
+    assertThat(page.answer())
+        .matches(
+            "Live in cart and web since Wed .*, 09:00; it waited longest for the first review, 6 d\\.");
+    assertThat(steps(page))
+        .containsSubsequence(
+            "SHOP-1 in progress",
+            "First commit",
+            "Run of tests failed after 6 min",
+            "Ready for review",
+            "Approved by secret-reviewer",
+            "Merged",
+            "Deployed to cart production",
+            "Deployed to web production",
+            "Incident opened Totals are off by one cent",
+            "SHOP-1 resolved");
+    assertThat(properties(page))
+        .contains("Counted")
+        .anyMatch(text -> text.startsWith("Assisted by Claude"));
+  }
+
+  @Test
+  void timesAndWeekendsAreInTheReadersZone() {
+    ZoneId tokyo = ZoneId.of("Asia/Tokyo");
+    TracePage page =
+        new TraceReader(analyst, TraceHistory.ORG, PeopleVisibility.HIDDEN, tokyo, NOW)
+            .change(key(1))
+            .orElseThrow();
+
+    assertThat(page.answer()).contains("18:00");
+    assertThat(page.timeline().weekends().get(0).from())
+        .isLessThan(pages.get(0).timeline().weekends().get(0).from());
+  }
+
+  @Test
+  void aChangeThatIsNotLiveSaysWhy() {
+    assertThat(pages.get(1).answer()).startsWith("Not live: reverted on Thu ");
+    assertThat(steps(pages.get(1))).contains("Reverted by acme/shop#3");
+    assertThat(pages.get(3).answer())
+        .contains("Live in cart ", "but not yet in web")
+        .matches(".*for the deployment of web, .* so far\\.");
+    assertThat(pages.get(5).answer()).startsWith("Not live: closed without a merge");
+    assertThat(properties(pages.get(5))).contains("Not counted: closed without a merge");
+  }
+
+  @Test
+  void manyReviewsAndTimesOutOfOrderAreNamed() {
+    TimelineBuilder.Drawing timeline = pages.get(4).timeline();
+
+    assertThat(timeline.steps()).hasSizeLessThan(25);
+    assertThat(timeline.lanes())
+        .filteredOn(lane -> lane.kind().equals("reviews"))
+        .flatExtracting(TimelineBuilder.Lane::bars)
+        .hasSize(200);
+    assertThat(timeline.notes())
+        .contains(
+            "The steps leave out 190 of 200 reviews.", "The steps leave out 190 of 200 CI runs.")
+        .anyMatch(note -> note.startsWith("The first commit is dated after"));
+  }
+
+  @Test
+  void aDeploymentAndItsIncidentSayThatTheirLinkIsAGuess() {
+    TracePage deployment = reader.deployment(keyOfStep("Deployed to web")).orElseThrow();
+    TracePage incident = reader.incident(keyOfStep("Incident opened")).orElseThrow();
+
+    assertThat(deployment.answer())
+        .endsWith(
+            "with 1 change; it had an incident, and recovered after 3 h."
+                + " The link was found by time, so it is only the likely cause.");
+    assertThat(items(deployment).map(TracePage.Item::name))
+        .containsExactly("acme/shop#1", "Incident", "Previous");
+    assertThat(incident.answer())
+        .isEqualTo(
+            "Resolved after 2 h 20 min; the likely cause is the deployment of web 40 min before it.");
+    assertThat(incident.toString()).contains("Found by time", "3 h from the deployment");
+  }
+
+  @Test
+  void theFirstDeploymentLeadsToItsDirectCommit() {
+    TracePage second = reader.deployment(keyOfStep("Deployed to cart")).orElseThrow();
+    TracePage first = reader.deployment(keyOfItem(second, "Previous")).orElseThrow();
+    TracePage commit = reader.change(keyOfItem(first, "acme/shop@")).orElseThrow();
+
+    assertThat(first.answer()).startsWith("Deployed on Mon");
+    assertThat(items(first).map(TracePage.Item::name)).contains("Next").doesNotContain("Previous");
+    assertThat(steps(commit)).startsWith("Commit written", "Pushed");
+  }
+
+  @Test
+  void theSearchAndThePageNameTheSameStateAndLongestWait() {
+    List<SearchResult.Change> found =
+        Search.find(analyst, TraceHistory.ORG, "e", ZoneOffset.UTC, NOW).changes();
+
+    for (TracePage page : pages) {
+      SearchResult.Change change =
+          found.stream().filter(match -> match.name().equals(page.name())).findAny().orElseThrow();
+      assertThat(change.state().tag()).isEqualTo(page.status());
+      assertThat(page.timeline().lanes())
+          .filteredOn(TimelineBuilder.Lane::longest)
+          .extracting(lane -> lane.value().replace(" so far", ""))
+          .containsExactly(Numbers.duration((double) change.longestWait().seconds()));
+    }
+  }
+
+  @Test
+  void hiddenPeopleAreOnNoPageAndInNoSearchResult() {
+    TraceReader hidden = reader(TraceHistory.ORG, PeopleVisibility.HIDDEN);
+    List<Object> results =
+        List.of(
+            hidden.change(key(1)).orElseThrow(),
+            hidden.deployment(keyOfStep("Deployed to web")).orElseThrow(),
+            hidden.incident(keyOfStep("Incident opened")).orElseThrow(),
+            Search.find(analyst, TraceHistory.ORG, "SHOP-1", ZoneOffset.UTC, NOW));
+
+    assertThat(pages.get(0).toString()).contains("secret-author", "secret-reviewer");
+    assertThat(results.toString()).contains("Approved", "Round prices").doesNotContain("secret-");
+  }
+
+  @Test
+  void anUnknownKeyOrAKeyOfAnotherOrganisationHasNoPage() {
+    assertThat(reader.change("'\\\0")).isEmpty();
+    assertThat(reader.deployment("'\\\0")).isEmpty();
+    assertThat(reader.incident("'\\\0")).isEmpty();
+    assertThat(reader("other", PeopleVisibility.VISIBLE).change(key(1))).isEmpty();
+  }
+
+  private static TraceReader reader(String org, PeopleVisibility people) {
+    return new TraceReader(analyst, org, people, ZoneOffset.UTC, NOW);
+  }
+
+  private static String key(int number) {
+    return TraceHistory.changeKey(analyst, number);
+  }
+
+  /** Returns the key that a step of pull request 1 links to. */
+  private static String keyOfStep(String text) {
+    return pages.get(0).timeline().steps().stream()
+        .filter(step -> step.label().text().equals(text))
+        .map(step -> step.label().link().split(":", 2)[1])
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String keyOfItem(TracePage page, String name) {
+    return items(page)
+        .filter(item -> item.name().startsWith(name))
+        .map(item -> item.link().split(":", 2)[1])
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Stream<TracePage.Item> items(TracePage page) {
+    return page.sections().stream().flatMap(section -> section.items().stream());
+  }
+
+  private static Stream<String> steps(TracePage page) {
+    return page.timeline().steps().stream()
+        .map(step -> (step.label().text() + " " + step.label().detail()).strip());
+  }
+
+  private static Stream<String> properties(TracePage page) {
+    return page.properties().stream()
+        .flatMap(property -> property.values().stream())
+        .map(TracePage.Text::text);
+  }
+}
