@@ -125,6 +125,8 @@ final class Lz4Frame {
     return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
+  @SuppressWarnings(
+      "ByteBufferBackingArray") // piece(int) allocates each buffer, so its offset is 0
   private void append(ByteBuffer piece) {
     pieces.add(piece.array());
     frameBytes = Math.addExact(frameBytes, piece.capacity());
