@@ -36,11 +36,13 @@ class ScheduleTest {
   }
 
   @Test
-  void theLongTestsInjectEveryKind() {
+  void theLongTestsInjectEveryKindButTwoThatLoseData() {
+    Set<FaultKind> expected =
+        EnumSet.complementOf(EnumSet.of(FaultKind.LOSE_FLINK_STATE, FaultKind.LOSE_KAFKA));
     assertThat(List.of(EveryFaultIT.SCHEDULE, DataLossIT.SCHEDULE, KillLeaderIT.SCHEDULE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
-        .containsExactlyInAnyOrderElementsOf(ALL);
+        .containsExactlyInAnyOrderElementsOf(expected);
   }
 
   @Test
