@@ -3,7 +3,9 @@ package dev.hookline.chaos.checker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that each object table holds what the providers make of the stored events. */
+/**
+ * Checks that each object table holds the objects that the providers derive from the stored events.
+ */
 public final class ObjectsAgree implements Checker {
 
   /**

@@ -29,7 +29,7 @@ final class TrialDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBERS = new AtomicInteger();
 
-  /** Generous, because only the trial's own fault may fail an insert. */
+  /** A long timeout, so that only the injected fault can fail an insert. */
   private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration RETRY_BUDGET = Duration.ofMinutes(10);

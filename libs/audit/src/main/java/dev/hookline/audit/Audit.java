@@ -31,16 +31,19 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Compares Kafka with ClickHouse. It records the topic's offset ranges, reads their records and
- * waits until the job has processed them. Then it recounts the aggregates and compares the rows
- * with the records, and the facts with a fresh computation.
+ * Compares Kafka with ClickHouse. The audit takes the topic's current offset ranges, reads their
+ * records and waits until the job has processed them. Then it recounts the aggregates and compares
+ * the rows with the records. It also compares the stored facts with recomputed facts.
  */
 public final class Audit {
 
-  /** The maximum number of rows after the offset ranges that can be checked. */
+  /** Maximum number of rows beyond the audited offsets. With more rows, the audit aborts. */
   private static final int MAX_NEWER_ROWS = 100_000;
 
-  /** How many missing rows are searched outside the offset ranges. The rest count as lost. */
+  /**
+   * Maximum number of missing events to look up outside the offset ranges. Any further missing
+   * events count as lost.
+   */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
   /** The sum of the job's maximum windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
@@ -63,9 +66,9 @@ public final class Audit {
    * Creates an audit.
    *
    * @param connections what to audit; a read-only ClickHouse user is enough
-   * @param since only the records from this time on, and the numbers that they changed; empty for
-   *     all
-   * @param timeout how long to wait for the job to settle, and for the worker's facts
+   * @param since limits the audit to records from this time on, and to the aggregates that these
+   *     records changed; empty for a full audit
+   * @param timeout how long to wait for the job to write all rows, and for the worker's facts
    * @param progress receives the current step, from two threads
    */
   public Audit(

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the log with the rows. It does no I/O. Add all records first, then rejects and rows in
- * any order, then read {@link #findings}. Holds about 180 bytes per record.
+ * Compares Kafka records with ClickHouse rows. It does no I/O. Add all records first, then rejects
+ * and rows in any order, then read {@link #findings}. Holds about 180 bytes per record.
  */
 public final class AuditComparison {
 
@@ -45,11 +45,12 @@ public final class AuditComparison {
   /**
    * The counts that the comparison produces.
    *
-   * @param accepted distinct identities in the log; a record that holds none counts as one
-   * @param rejected records that are in rejected_events instead of a row, or beside one as the
-   *     second body of an identity
+   * @param accepted distinct identities in the topic; each undecodable record counts as one
+   *     identity
+   * @param rejected records in rejected_events, except for expired windows. A record that repeats
+   *     an identity with a different body is included, although that identity has a row
    * @param late rows that are marked as late
-   * @param rows rows that readers see
+   * @param rows rows after deduplication
    * @param lost identities in the log with neither a row nor a reject
    * @param invented rows whose identity is not in the log
    * @param duplicates identities with more than one row
@@ -70,8 +71,9 @@ public final class AuditComparison {
       long expired) {}
 
   /**
-   * One record of the log: its identity (null if unreadable), the SHA-256 of its body in four
-   * parts, and the first 8 bytes of that of the payload to be stored (0 if none).
+   * The hashes of one Kafka record. The identity is null if the record is undecodable. The fields a
+   * to d hold the SHA-256 of the body. The field payload holds the first 8 bytes of the expected
+   * payload's SHA-256, or 0 if no payload is stored.
    */
   private record RecordDigest(
       @Nullable IdentityHash identity, long a, long b, long c, long d, long payload) {
@@ -181,7 +183,7 @@ public final class AuditComparison {
     }
   }
 
-  /** Adds a row that readers see. It is ignored if its record is outside the offset ranges. */
+  /** Adds a deduplicated row. It is ignored if its record is outside the offset ranges. */
   public void row(EventRow row) {
     if (!offsets.contains(row.partition(), row.offset())) {
       return;
@@ -197,8 +199,8 @@ public final class AuditComparison {
   }
 
   /**
-   * Adds a row that readers see, whose record is outside the offset ranges but whose identity is
-   * inside it. Either retention has removed the record of the first delivery, or the row is a
+   * Adds a deduplicated row from outside the offset ranges, for an identity that also occurs inside
+   * the ranges. Either retention has removed the record of the first delivery, or the row is a
    * duplicate.
    */
   public void rowElsewhere(EventRow row) {
@@ -218,7 +220,7 @@ public final class AuditComparison {
     example("invented", row.identity() + " at " + row.position() + ": " + reason);
   }
 
-  /** Adds a row that is stored in the table, whether or not readers see it. */
+  /** Adds a physical row, even if deduplication hides it from queries. */
   public void physicalRow(EventRow row) {
     IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
     if (counts == null || !offsets.contains(row.partition(), row.offset())) {
@@ -234,7 +236,7 @@ public final class AuditComparison {
 
   /**
    * Adds a stored row from outside the offset ranges whose identity also has a stored row inside
-   * it.
+   * the ranges.
    */
   void physicalRowElsewhere(EventRow row) {
     IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where the passed audits end. It is read from the table {@code audits} each time, so a restored
- * copy of ClickHouse also restores the position that fits its rows.
+ * The Kafka offsets up to which audits have passed. The position is read from the table {@code
+ * audits} each time, so a restored copy of ClickHouse also restores the position that fits its
+ * rows.
  *
  * @param topicId empty if no audit has passed
  * @param ends by partition, the offset after the last audited record
@@ -44,8 +45,8 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
   /**
    * Returns the offsets to audit next.
    *
-   * @param log all that Kafka has
-   * @param committed the job's offsets; later records are left out
+   * @param log the offset ranges that Kafka currently retains
+   * @param committed the job's committed offsets; later records are left out
    * @param maxRecords shared equally by the partitions
    */
   OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, int maxRecords) {
@@ -61,7 +62,10 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
     return new OffsetRanges(log.topicId(), ranges);
   }
 
-  /** Returns whether an audit of these offsets leaves no record out, also none that is gone. */
+  /**
+   * Returns whether these offsets follow this position without a gap. Records that Kafka deleted
+   * before an audit are a gap.
+   */
   boolean isContinuedBy(OffsetRanges offsets) {
     return (topicId.isEmpty() || isIn(offsets))
         && offsets.ranges().entrySet().stream()
@@ -72,7 +76,9 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
     return isIn(log) ? ends.getOrDefault(partition, 0L) : 0;
   }
 
-  /** False if the topic was created again, or truncated. */
+  /**
+   * Returns whether this position is valid in the topic; false if it was recreated or truncated.
+   */
   private boolean isIn(OffsetRanges log) {
     return topicId.equals(log.topicId())
         && log.ranges().entrySet().stream()

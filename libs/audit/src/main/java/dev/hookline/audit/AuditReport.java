@@ -14,10 +14,10 @@ import java.util.Optional;
  * @param settled whether the job and the worker had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
- * @param coverage what the audit adds to the earlier ones
+ * @param coverage how far this audit extends the audited time range
  * @param findings from the comparison, identity by identity
  * @param aggregates from the recount of the hourly activity per person
- * @param views from the recount of what a materialized view counts while rows are inserted
+ * @param views from the recount of v_events_by_hour, which a materialized view fills
  * @param objects from the comparison of the tables of objects with the events
  * @param facts from the comparison of the facts with a fresh computation
  * @param examples a few examples for each failed field
@@ -35,26 +35,27 @@ public record AuditReport(
     List<Example> examples) {
 
   /**
-   * What an audit adds to the earlier ones.
+   * How far an audit extends the audited time range.
    *
-   * @param startedAt when it took its offsets
-   * @param completeUntil if it passes, all earlier records are audited; empty if it leaves some out
+   * @param startedAt when the audit read the topic's offsets
+   * @param completeUntil if the audit passes, all records before this time are audited; empty if
+   *     the audit skips unaudited records
    * @param continuous whether the worker ran it
    * @param afterGap whether Kafka had lost records that no audit had compared
    */
   public record Coverage(
       Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
 
-    /** Adds nothing. */
+    /** Does not extend the audited time range. */
     public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
   }
 
   /**
    * The recount of the aggregates.
    *
-   * @param cells cells that either side has a number for
-   * @param unverified those of them that could not be recounted
-   * @param differing those that differ
+   * @param cells aggregate rows (cells) in the stored result or in the recount
+   * @param unverified cells that could not be recounted
+   * @param differing cells that differ from the recount
    */
   public record Aggregates(long cells, long unverified, long differing) {}
 
@@ -62,8 +63,8 @@ public record AuditReport(
    * The recount of v_events_by_hour.
    *
    * @param cells cells that were compared
-   * @param differing those that differ
-   * @param fewer those of them whose view has fewer events than there are
+   * @param differing cells that differ from the recount
+   * @param fewer differing cells in which the view counts too few events
    */
   public record Views(long cells, long differing, long fewer) {}
 
@@ -71,8 +72,8 @@ public record AuditReport(
    * The comparison of the tables that keep the newest version of each object.
    *
    * @param rows objects that were compared
-   * @param differing those whose row is not the newest that the events give
-   * @param unverified those whose event has no stored payload that its provider can read
+   * @param differing objects whose row is not the newest version derived from the events
+   * @param unverified objects whose event has no stored payload that its provider can read
    */
   public record Objects(long rows, long differing, long unverified) {
 
@@ -135,7 +136,7 @@ public record AuditReport(
     if (!settled || !failedFields().isEmpty()) {
       return Verdict.FAILED;
     }
-    // For the worker, no new record is a result: the earlier audits still cover everything.
+    // A continuous audit without new records passes: the earlier audits still cover everything.
     return findings.accepted() == 0 && !coverage.continuous()
         ? Verdict.NOTHING_COMPARED
         : Verdict.PASSED;

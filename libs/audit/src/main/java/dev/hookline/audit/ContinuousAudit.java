@@ -20,11 +20,11 @@ import java.util.TreeMap;
 
 /**
  * Audits the records that the job has committed since the last passed audit, and stores the result.
- * Call {@link #poll} every few seconds. It audits once in each interval, and at once if rows are
+ * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
  * missing.
  *
- * <p>The table {@code audits} has all that must survive a restart. Two instances may audit the same
- * records, which is harmless. Not thread-safe.
+ * <p>The table {@code audits} holds all state that must survive a restart. Two instances may audit
+ * the same records, which is harmless. Not thread-safe.
  */
 public final class ContinuousAudit implements AutoCloseable {
 
@@ -46,7 +46,7 @@ public final class ContinuousAudit implements AutoCloseable {
   private final WebhookLog log;
   private final MissingRows missingRows;
 
-  /** The job has had the time between two polls to insert the rows up to these offsets. */
+  /** The committed offsets at the previous poll. Their rows should be inserted by now. */
   private Map<Integer, Long> committedBefore = Map.of();
 
   private boolean hasBacklog;
@@ -98,7 +98,7 @@ public final class ContinuousAudit implements AutoCloseable {
     OffsetRanges inserted = position.next(all, committedBefore, maxRecords);
     committedBefore = committed;
     Instant last = Instant.ofEpochMilli(history.path("last").asLong());
-    // A failure that is on record needs no haste.
+    // After a stored failure, wait for the full interval.
     boolean due =
         !startedAt.isBefore(last.plus(interval))
             || (history.path("failed").asInt() == 0
@@ -122,8 +122,8 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * A restart of the job, a rebuild or an erasure can make numbers differ for a moment. So a
-   * failure is stored when it repeats. Lost events are never momentary.
+   * Stores the report, unless it is a first failure without lost events. A job restart, a rebuild
+   * or an erasure can cause a transient difference. Lost events are never transient.
    */
   private Optional<AuditReport> store(AuditReport report) {
     if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {

@@ -24,10 +24,11 @@ import java.util.stream.Collectors;
 /**
  * Computes all facts again, and compares them with those that the worker has stored.
  *
- * <p>While events arrive, a scope may differ only because the worker has not got to it. So after a
- * difference it waits until the worker has passed the time of the comparison. If the worker wrote
- * to the scope meanwhile, the difference proves nothing. A finding takes two such rounds, because
- * an object may also change and change back.
+ * <p>While events arrive, a scope may differ only because the worker has not processed it yet. So
+ * after a difference, this class waits until the worker has caught up to the time of the
+ * comparison. If the worker wrote to the scope meanwhile, the difference proves nothing. A
+ * difference is reported only after two such rounds, because an object may also change and change
+ * back.
  */
 final class FactComparison {
 
@@ -123,7 +124,7 @@ final class FactComparison {
     return new Result(new AuditReport.Facts(rows, rewritten.size()), examples, Optional.empty());
   }
 
-  /** Returns a result if the wait timed out. */
+  /** Waits until the facts include this time. Returns empty on success, and a result on timeout. */
   private Optional<Result> await(Instant time) {
     FactProgress.Reading reading = progress.await(time, timeout, sleeper);
     if (reading.includes(time)) {

@@ -38,7 +38,8 @@ final class GroupedRows implements AutoCloseable {
   /**
    * A row of a group.
    *
-   * @param label its event if the group is an object, and the reverse
+   * @param label the event's identity if rows are grouped by object; the object's table and key if
+   *     rows are grouped by event
    */
   record Row(Side side, String label, long version, long checksum) {}
 

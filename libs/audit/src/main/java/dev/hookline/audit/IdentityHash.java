@@ -7,7 +7,7 @@ import java.util.HexFormat;
 
 /**
  * An identity in 16 bytes: the first half of the SHA-256 of its text. At 10^9 identities the chance
- * that any two share one is below 10^-20.
+ * that two identities have the same hash is below 10^-20.
  *
  * @param high the first 8 bytes
  * @param low the next 8

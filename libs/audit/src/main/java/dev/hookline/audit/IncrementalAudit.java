@@ -24,7 +24,8 @@ import java.util.Optional;
 
 /**
  * One audit of {@link ContinuousAudit}. Unlike {@link Audit}, it scans no table: it finds rows by
- * skip indexes and by keys. So its cost follows the new records, and not the history.
+ * skip indexes and by keys. So its cost depends on the number of new records, not on the size of
+ * the tables.
  */
 final class IncrementalAudit {
 
@@ -60,7 +61,7 @@ final class IncrementalAudit {
   /**
    * Audits offsets that the job has committed. Without a record it queries nothing.
    *
-   * @param turn selects the scopes whose facts are compared; the next number selects the next ones
+   * @param turn a round-robin counter that selects the scopes whose facts are compared
    * @throws HooklineException if the job does not settle
    */
   AuditReport run(WebhookLog log, OffsetRanges offsets, AuditReport.Coverage coverage, long turn)
@@ -73,14 +74,14 @@ final class IncrementalAudit {
         Audit.nearChangedHours(
             clickHouse,
             new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets, true));
-    // If a later record exists, its hour may be ahead of its row.
+    // A later record may be counted in an hourly aggregate before its row is inserted.
     Recounts recounts =
         new Recounts(
             clickHouse, () -> Audit.hasGrown(log, offsets), Audit.FIRING_AND_FLUSH, step -> {});
     Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
     Recounts.View view = recounts.view(queries.viewSummary());
     List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);
-    // Last, so that a restore cannot hide between the comparison and its stored result.
+    // Compare rows last, so that a restore of ClickHouse during the earlier steps is detected.
     AuditComparison comparison = compareRows(log, queries, offsets);
     AuditComparison.Findings findings = comparison.findings();
 
@@ -121,7 +122,7 @@ final class IncrementalAudit {
     }
     FactComparison.Result result =
         scopes.isEmpty() ? FactComparison.Result.NONE : comparison.run(before);
-    // Facts that are behind are no finding: the status shows their age.
+    // Stale facts do not fail the audit: the status shows their age.
     return result.unsettled().isEmpty()
         ? result
         : new FactComparison.Result(

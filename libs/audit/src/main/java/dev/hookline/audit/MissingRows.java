@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Looks for records that have no row, wherever they are in the offsets. It is cheap enough for
+ * Looks for Kafka records in the given offset ranges that have no row. It is cheap enough to run
  * every few seconds: it reads no payload from ClickHouse, and reads Kafka only at offsets without a
- * row. Its answer is a suspicion, because the job may be about to insert the row. Not thread-safe.
+ * row. False positives are possible, because the job may be about to insert the row. Not
+ * thread-safe.
  */
 final class MissingRows {
 
@@ -34,7 +35,7 @@ final class MissingRows {
   }
 
   /**
-   * Returns whether a record has no row, is not rejected, and is no duplicate of a stored event.
+   * Returns whether a record has no row, is not rejected, and is not a duplicate of a stored event.
    */
   boolean anyIn(WebhookLog log, OffsetRanges offsets) {
     duplicates.removeIf(known -> !offsets.contains(known.partition, known.offset));
@@ -70,7 +71,7 @@ final class MissingRows {
     return !missing.isEmpty();
   }
 
-  /** Returns as many as one query can look up. A later call gets the next ones. */
+  /** Returns offsets without a row, up to the lookup limit of one query. Skips known duplicates. */
   private Set<Offset> withoutRow(AuditQueries queries, OffsetRanges offsets) {
     Set<Offset> explained = new HashSet<>(duplicates);
     clickHouse.rows(

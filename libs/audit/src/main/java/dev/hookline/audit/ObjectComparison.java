@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the providers over the stored payloads, and compares their objects with the tables. An
- * object agrees if its row is one that its event gives, and no audited event gives a higher
- * version. So a row from a later event is no difference.
+ * object matches if its event produces the stored row, and no audited event produces a higher
+ * version. So a row from a later event does not count as a difference.
  *
  * <p>Call {@link #readTables}, wait until the job has stored the events of these rows, and call
  * {@link #compare} once. Not thread-safe.
@@ -66,7 +66,7 @@ public final class ObjectComparison implements AutoCloseable {
   /**
    * Prepares a comparison.
    *
-   * @param offsets the objects of events after these need not be stored yet
+   * @param offsets objects of events after these offsets need not be stored yet
    * @param partial whether to compare only the events within the offsets, and their rows
    */
   ObjectComparison(
@@ -135,7 +135,7 @@ public final class ObjectComparison implements AutoCloseable {
     Origin origin = row.origin();
     String event = origin.org() + ":" + origin.source() + ":" + origin.eventId();
     if (row.isErased()) {
-      // A sweep reaches payload and row one after the other, and a text may be cut elsewhere.
+      // Erasure updates payload and row separately, and may change where a text is truncated.
       byEvent.add(event, new Row(Side.UNREAD, "", 0, 0));
     }
     byObject.add(
@@ -160,7 +160,10 @@ public final class ObjectComparison implements AutoCloseable {
     }
   }
 
-  /** Judges the rows that no payload gave. An UNREAD row precedes them. */
+  /**
+   * Classifies stored rows that no payload produced: unverified if the event's first row is UNREAD,
+   * otherwise differing.
+   */
   private void judgeUnexplained(String event, List<Row> rows) {
     boolean unread = rows.get(0).side() == Side.UNREAD;
     for (Row row : rows) {

@@ -29,7 +29,7 @@ public final class ObjectFindings {
     return objects;
   }
 
-  /** Returns the number of objects whose row is not the newest that the events give. */
+  /** Returns the number of objects whose row is not the newest version derived from the events. */
   public long differing() {
     return differing;
   }

@@ -14,9 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Recounts the aggregates in SQL. While deliveries arrive, a count can be ahead of its rows or
- * behind them for the time of one firing and one flush. So cells that differ are counted again
- * after that time, and only those that differ by the same numbers are reported.
+ * Recounts the aggregates in SQL. A cell is one row of an aggregate. While deliveries arrive, a
+ * cell and its event rows can disagree until the window fires and the sink flushes. So differing
+ * cells are counted again after that delay. Only cells that differ with the same numbers both times
+ * are reported.
  */
 final class Recounts {
 
@@ -92,9 +93,9 @@ final class Recounts {
   /**
    * The recount of the hourly activity per person.
    *
-   * @param cells cells that either side has a number for
-   * @param unverified those of them that could not be recounted
-   * @param differing those that differ
+   * @param cells cells in the stored result or in the recount
+   * @param unverified cells that could not be recounted
+   * @param differing cells that differ from the recount
    */
   record Hours(long cells, long unverified, Cells differing) {
     AuditReport.Aggregates summary() {
@@ -103,11 +104,11 @@ final class Recounts {
   }
 
   /**
-   * The view.
+   * The recount of v_events_by_hour.
    *
    * @param cells cells that were compared
-   * @param differing those that differ
-   * @param fewer those of them whose view has fewer events
+   * @param differing cells that differ from the recount
+   * @param fewer differing cells in which the view counts too few events
    */
   record View(long cells, Cells differing, Cells fewer) {
     AuditReport.Views summary() {
@@ -116,10 +117,10 @@ final class Recounts {
   }
 
   /**
-   * Some cells.
+   * A number of cells, with their descriptions.
    *
-   * @param count how many
-   * @param texts each as a text, up to {@link AuditQueries#MAX_CELLS} of them
+   * @param count the total number of cells
+   * @param texts a description of each cell, up to {@link AuditQueries#MAX_CELLS} of them
    */
   record Cells(long count, Set<String> texts) {
 

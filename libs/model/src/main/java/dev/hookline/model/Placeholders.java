@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** The words that stand for erased logins, names and addresses, such as erased-kqzmwhtrpx. */
+/** The placeholders that replace erased logins, names and addresses, such as erased-kqzmwhtrpx. */
 public final class Placeholders {
 
   private static final String PREFIX = "erased-";
@@ -32,7 +32,10 @@ public final class Placeholders {
     return text.contains(PREFIX) && ANY.matcher(text).find();
   }
 
-  /** Returns whether a stored text is the original, or can have come from it by erasures. */
+  /**
+   * Returns whether a stored text is the original, or the original with parts replaced by
+   * placeholders.
+   */
   public static boolean standsFor(String stored, String original) {
     return occursIn(stored)
         ? original.matches(

@@ -27,7 +27,10 @@ public final class FlinkClient {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ERROR_LENGTH = 300;
 
-  /** Enough for the sink's message about a block, which ends with what to do. */
+  /**
+   * Maximum length of a failure's cause. The sink's error about a block ends with instructions,
+   * which must not be truncated.
+   */
   private static final int MAX_FAILURE_LENGTH = 3000;
 
   /** Flink rejects a request line above 4,096 characters, and a metric's id has up to 120. */

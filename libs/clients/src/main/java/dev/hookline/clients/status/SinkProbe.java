@@ -21,7 +21,7 @@ record SinkProbe(FlinkClient flink) {
   private static final String SKIPPED = "skippedBlocks";
   private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
 
-  /** A sink that retries holds up checkpoints. A shorter delay is no problem. */
+  /** A sink that retries holds up checkpoints. A shorter delay is harmless. */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
 
   /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */

@@ -20,17 +20,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pushes to the default branch, and to each branch that is merged into or deployed. Their
- * commits determine which deployment contains which change.
+ * Imports the pushes to the default branch, and to each branch that is merged into or deployed.
+ * Their commits determine which deployment contains which change.
  */
 final class PushEvents {
-  /** As in GitHub's webhooks. */
+  /** Maximum number of commits in a push, as in GitHub's webhooks. */
   private static final int MAX_COMMITS = 2_048;
 
   /** Keeps the payload of a push far below the gateway's limit. */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
-  /** A commit may be pushed long after it was made. */
+  /** How far to look back for commits. A commit may be pushed long after it was made. */
   private static final Duration COMMIT_AGE = Duration.ofDays(30);
 
   private record Push(String branch, Instant at, String before, String after, JsonNode activity) {}

@@ -127,7 +127,7 @@ public final class Fields {
     }
   }
 
-  /** Returns the first strings and numbers of an array, as many as an object can store. */
+  /** Returns the first strings and numbers of an array, up to the limit for an object's list. */
   public List<String> strings(String array) {
     List<String> strings = new ArrayList<>();
     forEachString(

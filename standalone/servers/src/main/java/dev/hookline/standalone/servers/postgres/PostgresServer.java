@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL server on loopback. Only the user {@code hookline} can connect, and is no superuser.
+ * A PostgreSQL server on loopback. Only the user {@code hookline} can connect. That user is not a
+ * superuser.
  */
 public final class PostgresServer extends ProcessService {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
