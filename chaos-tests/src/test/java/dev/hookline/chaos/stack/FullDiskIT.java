@@ -112,6 +112,13 @@ class FullDiskIT {
     assertThat(count("(SELECT DISTINCT ingest_block FROM normalized_events)")).isEqualTo(BLOCKS);
   }
 
+  @Test
+  void aQueryReturnsItsRowsWhenTheDiskIsFull() {
+    disk.fill();
+
+    assertThat(writer.text("SELECT number FROM numbers(1000)", "TSV")).hasLineCount(1000);
+  }
+
   private boolean insert(UUID block) {
     try {
       writer.text(

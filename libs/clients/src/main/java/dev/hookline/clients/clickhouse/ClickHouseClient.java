@@ -255,6 +255,8 @@ public final class ClickHouseClient {
     // With these two settings a failure has an error status, instead of a truncated 200.
     arguments.put("wait_end_of_query", "1");
     arguments.put("http_write_exception_in_output_format", "0");
+    // The server buffers the rest of a result on disk, and loses it silently if the disk is full.
+    arguments.put("buffer_size", Integer.toString(MAX_RESULT_BYTES));
     // Otherwise an abandoned query of the analyst would go on filling temporary files.
     arguments.put("cancel_http_readonly_queries_on_client_close", "1");
     arguments.put("database", database);

@@ -254,6 +254,9 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
               .useAsyncRequests(false)
               // Query parameters go into the body, so that only an insert's URL names the table.
               .useHttpFormDataForQuery(true)
+              // By default the server buffers a result on disk. If that disk is full, it responds
+              // with 200 and no rows.
+              .serverSetting("buffer_size", Integer.toString(1 << 20))
               .setClientName("hookline-sink");
       if (!settings.caCertificate().isEmpty()) {
         builder.setRootCertificate(settings.caCertificate());
