@@ -134,7 +134,7 @@ public record PanelFilter(
     if (period == PeriodUnit.YEAR || periods().size() <= max) {
       return this;
     }
-    PeriodUnit longer = PeriodUnit.values()[period.ordinal() + 1];
+    PeriodUnit longer = period.nextLonger();
     return new PanelFilter(org, repo, repoId, team, service, from, to, longer, zone)
         .withMaxPeriods(max);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The length of one point of a chart. The constants are in ascending order. */
+/** The length of one point of a chart. */
 public enum PeriodUnit {
   DAY(Period.ofDays(1)),
   WEEK(Period.ofWeeks(1)),
@@ -27,6 +27,16 @@ public enum PeriodUnit {
   public static PeriodUnit parse(String name) {
     List<String> names = Stream.of(values()).map(PeriodUnit::toString).toList();
     return valueOf(KnownNames.validate("period", name, names).toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the next longer unit. There is no unit above a year. */
+  PeriodUnit nextLonger() {
+    return switch (this) {
+      case DAY -> WEEK;
+      case WEEK -> MONTH;
+      case MONTH -> QUARTER;
+      case QUARTER, YEAR -> YEAR;
+    };
   }
 
   /** Returns the first day of the period that contains a time. */

@@ -27,8 +27,7 @@ class TraceReaderIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final Instant NOW = Instant.now();
-
+  private static Instant now;
   private static ClickHouseClient analyst;
   private static TraceReader reader;
 
@@ -37,6 +36,7 @@ class TraceReaderIT {
 
   @BeforeAll
   static void insertAndRead() {
+    now = Instant.now();
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     TraceHistory.addTo(new SimulatedDatabase(database.writer())).computeFacts();
     analyst = database.analyst();
@@ -75,7 +75,7 @@ class TraceReaderIT {
   void timesAndWeekendsAreInTheReadersZone() {
     ZoneId tokyo = ZoneId.of("Asia/Tokyo");
     TracePage page =
-        new TraceReader(analyst, TraceHistory.ORG, PeopleVisibility.HIDDEN, tokyo, NOW)
+        new TraceReader(analyst, TraceHistory.ORG, PeopleVisibility.HIDDEN, tokyo, now)
             .change(key(1))
             .orElseThrow();
 
@@ -141,7 +141,7 @@ class TraceReaderIT {
   @Test
   void theSearchAndThePageNameTheSameStateAndLongestWait() {
     List<SearchResult.Change> found =
-        Search.find(analyst, TraceHistory.ORG, "e", ZoneOffset.UTC, NOW).changes();
+        Search.find(analyst, TraceHistory.ORG, "e", ZoneOffset.UTC, now).changes();
 
     for (TracePage page : pages) {
       SearchResult.Change change =
@@ -162,7 +162,7 @@ class TraceReaderIT {
             hidden.change(key(1)).orElseThrow(),
             hidden.deployment(keyOfStep("Deployed to web")).orElseThrow(),
             hidden.incident(keyOfStep("Incident opened")).orElseThrow(),
-            Search.find(analyst, TraceHistory.ORG, "SHOP-1", ZoneOffset.UTC, NOW));
+            Search.find(analyst, TraceHistory.ORG, "SHOP-1", ZoneOffset.UTC, now));
 
     assertThat(pages.get(0).toString()).contains("secret-author", "secret-reviewer");
     assertThat(results.toString()).contains("Approved", "Round prices").doesNotContain("secret-");
@@ -177,7 +177,7 @@ class TraceReaderIT {
   }
 
   private static TraceReader reader(String org, PeopleVisibility people) {
-    return new TraceReader(analyst, org, people, ZoneOffset.UTC, NOW);
+    return new TraceReader(analyst, org, people, ZoneOffset.UTC, now);
   }
 
   private static String key(int number) {
