@@ -35,6 +35,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
