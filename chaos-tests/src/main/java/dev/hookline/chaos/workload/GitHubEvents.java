@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class GitHubEvents {
 
   private static final String GITHUB = "github";
-  private static final long MAX_REVIEW_MILLIS = Duration.ofHours(48).toMillis();
+  private static final long MAX_REVIEW_MILLIS = Duration.ofDays(2).toMillis();
 
   /** A new repository makes the worker compute all other repositories again. */
   private static final int REPOSITORIES = 20;

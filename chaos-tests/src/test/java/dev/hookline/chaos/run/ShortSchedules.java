@@ -57,6 +57,7 @@ final class ShortSchedules {
     return new Schedule(seed, 1, steps, MIN_TRAFFIC);
   }
 
+  @SuppressWarnings("EnumOrdinal") // any number serves, as long as the kinds get different ones
   private static Fault fault(FaultKind kind) {
     // The sink's own tests break inserts of events. So these hit hourly activity and rejects.
     int choice =

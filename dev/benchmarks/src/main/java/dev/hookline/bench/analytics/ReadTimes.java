@@ -92,7 +92,13 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       String kind, String keyQuery, Function<String, Optional<TracePage>> page) {
     String key = analyst.text(Sql.of(keyQuery), "TSVRaw").strip();
     if (!key.isEmpty()) { // a small history may have no incident
-      measureRead("page of one " + kind, () -> page.apply(key).orElseThrow());
+      measureRead(
+          "page of one " + kind,
+          () -> {
+            if (page.apply(key).isEmpty()) {
+              throw HooklineException.error("the " + kind + " " + key + " has no page");
+            }
+          });
     }
   }
 
