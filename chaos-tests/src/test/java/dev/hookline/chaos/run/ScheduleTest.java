@@ -36,10 +36,12 @@ class ScheduleTest {
   }
 
   @Test
-  void theLongTestsInjectEveryKindButTwoThatLoseData() {
+  void theLongTestsInjectEveryKindButThoseThatLoseData() {
     Set<FaultKind> expected =
-        EnumSet.complementOf(EnumSet.of(FaultKind.LOSE_FLINK_STATE, FaultKind.LOSE_KAFKA));
-    assertThat(List.of(EveryFaultIT.SCHEDULE, DataLossIT.SCHEDULE, KillLeaderIT.SCHEDULE))
+        EnumSet.complementOf(
+            EnumSet.of(
+                FaultKind.RESTORE_CLICKHOUSE, FaultKind.LOSE_FLINK_STATE, FaultKind.LOSE_KAFKA));
+    assertThat(List.of(EveryFaultIT.SCHEDULE, KillLeaderIT.SCHEDULE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
         .containsExactlyInAnyOrderElementsOf(expected);
