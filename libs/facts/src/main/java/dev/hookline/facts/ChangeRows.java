@@ -9,6 +9,7 @@ import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.LeadTime;
 import dev.hookline.facts.review.ReviewTimes;
 import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.PullRequestFact;
 import dev.hookline.facts.row.RepositoryRef;
 import dev.hookline.facts.row.SharedChangeFact;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,7 @@ final class ChangeRows {
     this.pullRequests = new PullRequestRows(org, people, changes, issues, links);
   }
 
-  void addTo(DeliveryFacts facts) {
+  void addTo(Consumer<Fact> rows) {
     ReviewRows reviews = new ReviewRows(org, people, repository);
     Map<Long, List<String>> servicesByNumber = new HashMap<>();
     for (Change change : changes.all()) {
@@ -59,25 +61,25 @@ final class ChangeRows {
         ReviewTimes times = reviews.timesOf(request);
         PullRequestFact row = pullRequests.row(request, change, times);
         Instant firstCommitAt = row.lifecycle().firstCommitAt();
-        facts.pullRequests().add(row);
+        rows.accept(row);
         servicesByNumber.put(row.number(), row.services());
         add(
-            facts,
+            rows,
             change,
             mergedRow(change, row),
             deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, deployedAt));
       } else if (!change.isOnlyRevert()) {
-        add(facts, change, commitRow(change), deployedAt -> LeadTime.ofCommit(change, deployedAt));
+        add(rows, change, commitRow(change), deployedAt -> LeadTime.ofCommit(change, deployedAt));
       }
     }
     for (PullRequestHistory request : changes.history().requests()) {
       if (request.mergedAt() == null) {
         PullRequestFact row = pullRequests.row(request, null, reviews.timesOf(request));
-        facts.pullRequests().add(row);
+        rows.accept(row);
         servicesByNumber.put(row.number(), row.services());
       }
     }
-    facts.reviews().addAll(reviews.all(servicesByNumber));
+    reviews.all(servicesByNumber).forEach(rows);
   }
 
   /**
@@ -85,18 +87,18 @@ final class ChangeRows {
    * row with its own deployment and lead time.
    */
   private void add(
-      DeliveryFacts facts,
+      Consumer<Fact> rows,
       Change change,
       ChangeFact row,
       Function<@Nullable Instant, LeadTime> leadTimeUntil) {
-    facts.changes().add(row);
+    rows.accept(row);
     String firstService = row.deployment().service();
     boolean isByBot = row.author().authorKind().equals("bot");
     for (String service : row.services()) {
       if (firstService != null && !service.equals(firstService)) {
         ServiceLinks.Shipment shipment = links.by(service, change, isByBot);
         LeadTime leadTime = leadTimeUntil.apply(shipment.deployment().deployedAt());
-        facts.sharedChanges().add(sharedRow(row, shipment, leadTime));
+        rows.accept(sharedRow(row, shipment, leadTime));
       }
     }
   }

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -51,14 +52,36 @@ public record DeliveryFacts(
     List<ReviewFact> reviews,
     List<ServiceFact> services) {
 
+  /** Applies the delivery rules from nothing, and collects the rows. */
+  public static DeliveryFacts compute(
+      String org, Catalog catalog, People people, Collection<? extends ModelObject> objects) {
+    List<Fact> rows = new ArrayList<>();
+    compute(org, catalog, people, objects, new DeliveryMemo(), rows::add);
+    return new DeliveryFacts(
+        only(ChangeFact.class, rows),
+        only(SharedChangeFact.class, rows),
+        only(PullRequestFact.class, rows),
+        only(DeploymentFact.class, rows),
+        only(IncidentFact.class, rows),
+        only(ReviewFact.class, rows),
+        only(ServiceFact.class, rows));
+  }
+
   /**
-   * Applies the delivery rules. The result does not depend on the order of the objects.
+   * Applies the delivery rules, and passes each row to {@code rows}. The tables are interleaved.
+   * The rows depend neither on the order of the objects nor on the memo.
    *
    * @param objects the newest state of each object of one or more {@link Scopes scopes}, and every
    *     {@link Repository} of the organisation. Objects that no rule needs are ignored.
+   * @param memo what earlier calls for the same scope have left
    */
-  public static DeliveryFacts compute(
-      String org, Catalog catalog, People people, Collection<? extends ModelObject> objects) {
+  public static void compute(
+      String org,
+      Catalog catalog,
+      People people,
+      Collection<? extends ModelObject> objects,
+      DeliveryMemo memo,
+      Consumer<Fact> rows) {
     ScopeObjects input = new ScopeObjects(catalog, objects);
     Map<String, Changes> changesByRepository = findChanges(input, catalog, people);
     Services services = new Services(catalog, input.directory(), changesByRepository);
@@ -73,9 +96,8 @@ public record DeliveryFacts(
     List<Rollouts> allRollouts = flatten(rolloutsByRepository);
     Corrections corrections = new Corrections(catalog.corrections(), corrected, allRollouts);
     Blame blame = new Blame(allRollouts, catalog.incidents(), corrections);
-    DeliveryFacts facts = empty();
     for (IncidentCandidate incident : input.incidentCandidates()) {
-      facts.incidents.add(blame.attach(org, incident));
+      rows.accept(blame.attach(org, incident));
     }
 
     Duration window = catalog.incidents().window();
@@ -91,27 +113,18 @@ public record DeliveryFacts(
             Map<Change, DeploymentLink> links = DeploymentLink.claim(rollouts);
             Outcomes outcomes =
                 new Outcomes(rollouts, links, reverts, hotfixes, blame, corrections, window);
-            facts.deployments.addAll(
-                new DeploymentRows(org, people, rollouts, outcomes, corrections).all());
+            new DeploymentRows(org, people, rollouts, outcomes, corrections).all().forEach(rows);
             serviceLinks.addService(rollouts.service(), links);
             states.addService(rollouts, links, outcomes);
             serviceRows(org, rollouts.service(), input.directory()).forEach(serviceRows::add);
           }
-          new ChangeRows(org, people, changes, issues, serviceLinks, states).addTo(facts);
+          new ChangeRows(org, people, changes, issues, serviceLinks, states).addTo(rows);
         });
-    facts.services.addAll(serviceRows);
-    return facts;
+    serviceRows.forEach(rows);
   }
 
-  private static DeliveryFacts empty() {
-    return new DeliveryFacts(
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>(),
-        new ArrayList<>());
+  private static <T extends Fact> List<T> only(Class<T> table, List<Fact> rows) {
+    return rows.stream().filter(table::isInstance).map(table::cast).toList();
   }
 
   private static Map<String, Changes> findChanges(
