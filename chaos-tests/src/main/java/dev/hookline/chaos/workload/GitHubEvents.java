@@ -26,8 +26,8 @@ final class GitHubEvents {
   private static final String GITHUB = "github";
   private static final long MAX_REVIEW_MILLIS = Duration.ofDays(2).toMillis();
 
-  /** A new repository makes the worker compute all other repositories again. */
-  private static final int REPOSITORIES = 20;
+  /** So many that most deliveries of a short schedule are the first of their repository. */
+  private static final int REPOSITORIES = 1_000;
 
   private final RandomGenerator random;
   private final EventTimes times;
