@@ -18,10 +18,11 @@ import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,19 +31,30 @@ import picocli.CommandLine.Option;
     name = "analytics",
     description = {
       "Measure how fresh the facts are, what they cost, and the panels.",
-      "It loads two years of 480 people and 200 repositories, and later a monorepo."
+      "It loads two years of 480 people and 200 repositories, and later a monorepo",
+      "and a second organisation."
     })
 public final class AnalyticsBench extends Benchmark {
   private static final int SERVICES = 50;
 
   private static final int DEPLOYMENTS = 11;
+  private static final int MONOREPO_DEPLOYMENTS = 5;
+
+  private static final String BUSY_ORG = "busy";
+
+  /** A quarter of the default history. */
+  private static final int IMPORTED_COPIES = 10;
+
+  private static final int NEW_REPOSITORIES = 2_000;
+  private static final int NEW_REPOSITORIES_PER_INSERT = 100;
 
   /** The size of an average repository of the default history. */
   private static final int SMALL_PULL_REQUESTS = 750;
 
+  private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(1);
   private static final Duration IDLE_TIME = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   private static final Sql INSERT_CATALOG =
       Sql.of(
@@ -52,11 +64,6 @@ public final class AnalyticsBench extends Benchmark {
           "SELECT count() FROM fact_progress WHERE toUnixTimestamp64Micro(current_at) > {micros:Int64}");
   private static final Sql FAILED_SCOPES =
       Sql.of("SELECT count() FROM fact_scopes FINAL WHERE state = 'failed'");
-  private static final Sql SCOPE_WRITTEN_SINCE =
-      Sql.of(
-          """
-          SELECT count() FROM fact_scopes FINAL
-          WHERE scope = {scope:String} AND state = 'written' AND version > {micros:UInt64}""");
   private static final Sql DEPLOYED_CHANGES =
       Sql.of("SELECT count(deployed_at) FROM v_changes WHERE repo_id = {repository:UInt64}");
 
@@ -66,7 +73,10 @@ public final class AnalyticsBench extends Benchmark {
   @Option(names = "--monorepo", paramLabel = "N", description = "Pull requests of the monorepo.")
   private long monorepoSize = 100_000;
 
-  private final TrunkRepository smallRepository = new TrunkRepository("small", 1, 1);
+  /** Two repositories, so that two accounts with one login are active. */
+  private final List<TrunkRepository> smallRepositories =
+      List.of(new TrunkRepository("small", 1, 1), new TrunkRepository("little", 3, 1));
+
   private final TrunkRepository monorepo = new TrunkRepository("monorepo", 2, SERVICES);
   private ClickHouseClient writer;
   private ClickHouseClient analyst;
@@ -85,30 +95,41 @@ public final class AnalyticsBench extends Benchmark {
               .filter(process -> process.name().equals("worker"))
               .findAny()
               .orElseThrow();
-      DeploymentProbe probe =
-          new DeploymentProbe(smallRepository, new WebhookSender(installation), analyst);
+      WebhookSender sender = new WebhookSender(installation);
+      DeploymentProbe probe = new DeploymentProbe(smallRepositories, sender, analyst);
+      GeneratedHistory history = new GeneratedHistory(writer);
 
       worker.pause();
-      load((EmbeddedClickHouse) stack.clickHouse());
+      load(history, (EmbeddedClickHouse) stack.clickHouse());
       measureAllFacts();
-      progress("reading the panels, the search and the pages");
       awaitMerges();
+      progress("deploying");
+      probe.measure(1); // warms up the gateway and the job
+      reportDelays("a deployment", probe.measure(DEPLOYMENTS), 3);
+      // After the deployments, so that the facts have new parts, as they have on a working day.
+      progress("reading the panels, the search and the pages");
       new ReadTimes(analyst, report).measure();
-      measureFreshness(probe);
       measureIdle(stack.clickHouse().pid());
       measureMonorepo(probe, GcLog.start(worker.pid(), directory.log("worker-gc")));
+      DeploymentProbe monorepoProbe = new DeploymentProbe(List.of(monorepo), sender, analyst);
+      reportDelays("monorepo: its deployment", monorepoProbe.measure(MONOREPO_DEPLOYMENTS), 3);
+      measureBeside("import", () -> history.importObjects(BUSY_ORG, IMPORTED_COPIES), probe);
+      measureBeside("new repositories", this::addRepositories, probe);
     }
   }
 
-  private void load(EmbeddedClickHouse clickHouse) throws IOException, InterruptedException {
+  private void load(GeneratedHistory history, EmbeddedClickHouse clickHouse)
+      throws IOException, InterruptedException {
     progress("loading the history");
     try (BareInserter inserter =
         new BareInserter(clickHouse.httpUrl(), clickHouse.writerPassword(), writer.database())) {
-      new GeneratedHistory(writer).load(events, inserter);
+      history.load(events, inserter);
     }
-    try (ObjectInserter objects = new ObjectInserter(writer, "")) {
-      smallRepository.shipUpTo(SMALL_PULL_REQUESTS, SMALL_PULL_REQUESTS, objects);
-      // A new repository or catalog changes all scopes, so both must be known from the start.
+    try (ObjectInserter objects = new ObjectInserter(writer, ORG, "")) {
+      for (TrunkRepository repository : smallRepositories) {
+        repository.shipUpTo(SMALL_PULL_REQUESTS, SMALL_PULL_REQUESTS, objects);
+      }
+      // The catalog names the monorepo.
       monorepo.shipUpTo(1, monorepoSize, objects);
     }
     writer.execute(INSERT_CATALOG.bind("org", ORG).bind("document", monorepo.catalog()));
@@ -122,7 +143,7 @@ public final class AnalyticsBench extends Benchmark {
     long loadedMicros = clickHouseMicros();
     long start = System.nanoTime();
     worker.kill();
-    await("all facts", FACTS_NEWER_THAN.bind("micros", loadedMicros));
+    awaitFacts(ORG, loadedMicros);
     report.atMost("all facts from nothing, s", secondsSince(start), 120);
     if (queryLong(writer, FAILED_SCOPES) > 0) {
       throw HooklineException.error("some facts cannot be computed; see " + worker.log());
@@ -130,17 +151,6 @@ public final class AnalyticsBench extends Benchmark {
     for (String view : List.of("v_pull_requests", "v_deployments", "v_workflow_runs")) {
       report.add("rows of " + view, (double) countRows(analyst, view));
     }
-  }
-
-  private void measureFreshness(DeploymentProbe probe) throws InterruptedException {
-    progress("deploying");
-    probe.measure(); // warms up the gateway and the job
-    List<Double> seconds = new ArrayList<>();
-    while (seconds.size() < DEPLOYMENTS) {
-      seconds.add(probe.measure());
-    }
-    report.atMost("from a deployment's 2xx to v_changes, median, s", percentile(seconds, 50), 3);
-    report.add("from a deployment's 2xx to v_changes, slowest, s", Collections.max(seconds));
   }
 
   private void measureIdle(long clickHousePid) throws InterruptedException {
@@ -159,47 +169,82 @@ public final class AnalyticsBench extends Benchmark {
   }
 
   /**
-   * Lets the worker find the whole monorepo at once, and deploys the small repository meanwhile.
+   * Lets the worker find the whole monorepo at once, and deploys the small repositories meanwhile.
    */
   private void measureMonorepo(DeploymentProbe probe, GcLog gcLog)
       throws IOException, InterruptedException {
     progress("loading the monorepo");
-    long pid = worker.pid();
     worker.pause();
-    try (ObjectInserter objects = new ObjectInserter(writer, "")) {
+    try (ObjectInserter objects = new ObjectInserter(writer, ORG, "")) {
       monorepo.shipUpTo(monorepoSize, monorepoSize, objects);
     }
     awaitMerges();
     progress("computing the monorepo");
-    Sql written =
-        SCOPE_WRITTEN_SINCE
-            .bind("scope", "delivery/github:" + monorepo.id())
-            .bind("micros", clickHouseMicros());
-    long start = System.nanoTime();
-    worker.resume();
-    CompletableFuture<Double> monorepoSeconds =
-        CompletableFuture.supplyAsync(
+    long loadedMicros = clickHouseMicros();
+    CompletableFuture<Double> computed =
+        timeInBackground(
             () -> {
-              await("the facts of the monorepo", written);
-              return secondsSince(start);
-            },
-            task -> new Thread(task).start());
-    List<Double> seconds = new ArrayList<>();
-    do {
-      seconds.add(probe.measure());
-      if (!worker.isAlive() || worker.pid() != pid) {
-        throw HooklineException.error("the worker died of the monorepo; see " + worker.log());
-      }
-    } while (!monorepoSeconds.isDone());
-    report.atMost("monorepo: all its facts, s", monorepoSeconds.join(), 15);
+              worker.resume();
+              awaitFacts(ORG, loadedMicros);
+            });
+    reportDelays("monorepo: a small repository's deployment", deployUntil(computed, probe), 3);
+    report.atMost("monorepo: all its facts, s", computed.join(), 20);
     gcLog
         .peakMebibytes()
-        .ifPresent(heap -> report.atMost("monorepo: worker's heap, MiB", (double) heap, 1024));
-    report.atMost("monorepo: a small repository meanwhile, median, s", percentile(seconds, 50), 3);
-    report.add("monorepo: a small repository meanwhile, slowest, s", Collections.max(seconds));
+        .ifPresent(heap -> report.atMost("monorepo: worker's heap, MiB", (double) heap, 512));
     Sql deployed = DEPLOYED_CHANGES.bind("repository", monorepo.id());
     report.atLeast(
         "monorepo: deployed changes", (double) queryLong(analyst, deployed), (double) monorepoSize);
+  }
+
+  /** Deploys in the quiet organisation until the busy one has the facts of its load. */
+  private void measureBeside(String name, Runnable load, DeploymentProbe probe)
+      throws InterruptedException {
+    progress("deploying beside the other organisation's " + name);
+    CompletableFuture<Double> computed =
+        timeInBackground(
+            () -> {
+              load.run();
+              awaitFacts(BUSY_ORG, clickHouseMicros());
+            });
+    reportDelays(name + ": a quiet organisation's deployment", deployUntil(computed, probe), 5);
+    report.add(name + ": all objects and facts, s", computed.join());
+  }
+
+  /** Stores one deployed change in each new repository, in several inserts as the job does. */
+  private void addRepositories() {
+    for (int first = 0; first < NEW_REPOSITORIES; first += NEW_REPOSITORIES_PER_INSERT) {
+      try (ObjectInserter objects = new ObjectInserter(writer, BUSY_ORG, "")) {
+        for (int number = first; number < first + NEW_REPOSITORIES_PER_INSERT; number++) {
+          new TrunkRepository("new-" + number, number, 1).shipUpTo(1, 1, objects);
+        }
+      }
+      LockSupport.parkNanos(CHECKPOINT_INTERVAL.toNanos());
+    }
+  }
+
+  private List<Double> deployUntil(CompletableFuture<?> task, DeploymentProbe probe)
+      throws InterruptedException {
+    long pid = worker.pid();
+    BooleanSupplier hasDied = () -> !worker.isAlive() || worker.pid() != pid;
+    List<Double> seconds = probe.measureUntil(() -> task.isDone() || hasDied.getAsBoolean());
+    if (hasDied.getAsBoolean()) {
+      throw HooklineException.error("the worker died; see " + worker.log());
+    }
+    return seconds;
+  }
+
+  /** Reports the times from the 2xx of deployments until v_changes showed them. */
+  private void reportDelays(String name, List<Double> seconds, int goalSeconds) {
+    report.atMost(name + " shows, median, s", percentile(seconds, 50), goalSeconds);
+    report.add(name + " shows, slowest, s", Collections.max(seconds));
+  }
+
+  /** Runs a task in a thread of its own. The result is its duration in seconds. */
+  private static CompletableFuture<Double> timeInBackground(Runnable task) {
+    long start = System.nanoTime();
+    return CompletableFuture.runAsync(task, runnable -> new Thread(runnable).start())
+        .thenApply(done -> secondsSince(start));
   }
 
   private void awaitMerges() {
@@ -209,10 +254,12 @@ public final class AnalyticsBench extends Benchmark {
         .until(() -> queryLong(writer, Sql.of("SELECT count() FROM system.merges")) == 0);
   }
 
-  private void await(String what, Sql countQuery) {
-    Polling.await(what, TIMEOUT)
+  /** Waits until the facts include all objects that were stored before a time. */
+  private void awaitFacts(String org, long micros) {
+    Sql isCurrent = FACTS_NEWER_THAN.bind("org", org).bind("micros", micros);
+    Polling.await("the facts of " + org, TIMEOUT)
         .pollInterval(POLL_INTERVAL)
-        .until(() -> queryLong(writer, countQuery) > 0);
+        .until(() -> queryLong(writer, isCurrent) > 0);
   }
 
   private static long countRows(ClickHouseClient client, String table) {

@@ -8,7 +8,10 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.traffic.Polling;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 
 /** Merges and deploys pull requests through the gateway, and waits for them in v_changes. */
 final class DeploymentProbe {
@@ -25,18 +28,36 @@ final class DeploymentProbe {
           .bind("org", WebhookSender.ORG);
 
   private final Random random = new Random(1);
-  private final TrunkRepository repository;
+  private final List<TrunkRepository> repositories;
   private final WebhookSender sender;
   private final ClickHouseClient analyst;
+  private int deployments;
 
-  DeploymentProbe(TrunkRepository repository, WebhookSender sender, ClickHouseClient analyst) {
-    this.repository = repository;
+  /** Creates a probe that deploys the repositories in turn. */
+  DeploymentProbe(
+      List<TrunkRepository> repositories, WebhookSender sender, ClickHouseClient analyst) {
+    this.repositories = repositories;
     this.sender = sender;
     this.analyst = analyst;
   }
 
+  /** Returns the seconds that each of {@code count} deployments took to show. */
+  List<Double> measure(int count) throws InterruptedException {
+    int total = deployments + count;
+    return measureUntil(() -> deployments == total);
+  }
+
+  /** Deploys at least once. Returns the seconds that each deployment took to show. */
+  List<Double> measureUntil(BooleanSupplier isDone) throws InterruptedException {
+    List<Double> seconds = new ArrayList<>();
+    do {
+      seconds.add(deploy(repositories.get(deployments++ % repositories.size())));
+    } while (!isDone.getAsBoolean());
+    return seconds;
+  }
+
   /** Returns the seconds from the 2xx of a deployment until its change is shown as deployed. */
-  double measure() throws InterruptedException {
+  private double deploy(TrunkRepository repository) throws InterruptedException {
     for (Webhook webhook : repository.merge(Instant.now())) {
       sender.send(webhook.eventType(), webhook.deliveryId(), webhook.body());
     }

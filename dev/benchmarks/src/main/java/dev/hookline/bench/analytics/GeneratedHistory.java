@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Loads two years of an organisation with 480 people and 200 repositories. The simulator plays a
- * 40th of it, the seed. ClickHouse then stores 40 copies, each with ids and names of its own.
+ * Loads two years of an organisation. The simulator plays 12 people and 5 repositories, the seed.
+ * ClickHouse then stores copies of the seed, each with ids and names of its own.
  */
 final class GeneratedHistory {
 
@@ -30,7 +30,14 @@ final class GeneratedHistory {
   /** A fixed end gives the same events in each run. */
   static final Instant END = Instant.parse("2026-03-01T00:00:00Z");
 
-  private static final int COPIES = 40;
+  private static final int MIN_COPIES = 40;
+
+  /** More events make more copies, so the simulator's time and heap do not grow. */
+  private static final long MAX_SEED_EVENTS = 262_500;
+
+  /** Keeps each statement within the client's timeout, for any number of copies. */
+  private static final int COPIES_PER_STATEMENT = 5;
+
   private static final int SEED_PEOPLE = 12;
   private static final int SEED_REPOSITORIES = 5;
 
@@ -51,6 +58,8 @@ final class GeneratedHistory {
   private static final String ACCOUNT_COLUMNS =
       "(account|actor|assignee|author|person|pusher|reviewer)_id|.*login|author";
 
+  private static final Sql CREATE_SEED =
+      Sql.of("CREATE TABLE {seed:Identifier} AS {table:Identifier}");
   private static final Sql COLUMNS =
       Sql.of(
           """
@@ -63,13 +72,21 @@ final class GeneratedHistory {
     this.writer = writer;
   }
 
+  /** Stores the events and the objects of {@link #ORG}. */
   void load(long approximateEvents, BareInserter events) throws IOException, InterruptedException {
+    long copies = Math.max(MIN_COPIES, (approximateEvents - 1) / MAX_SEED_EVENTS + 1);
     List<String> tables = new ArrayList<>(List.of(EventRows.TABLE));
     ObjectTypes.all().forEach(type -> tables.add(type.table()));
-    tables.forEach(table -> run("CREATE TABLE %s%2$s AS %2$s".formatted(SEED_PREFIX, table)));
-    insertSeed(Math.max(1, approximateEvents / COPIES), events);
-    tables.forEach(this::copy);
-    tables.forEach(table -> run("DROP TABLE " + SEED_PREFIX + table + " SYNC"));
+    for (String table : tables) {
+      writer.execute(CREATE_SEED.bind("seed", SEED_PREFIX + table).bind("table", table));
+    }
+    insertSeed(approximateEvents / copies, events);
+    tables.forEach(table -> copy(table, ORG, copies));
+  }
+
+  /** Stores the objects of another organisation at once. It needs the seed of {@link #load}. */
+  void importObjects(String org, int copies) {
+    ObjectTypes.all().forEach(type -> copy(type.table(), org, copies));
   }
 
   private void insertSeed(long count, BareInserter events)
@@ -79,7 +96,7 @@ final class GeneratedHistory {
             .span(SPAN)
             .size(SEED_PEOPLE, SEED_REPOSITORIES)
             .events(count, JOBS_PER_BUILD);
-    try (ObjectInserter objects = new ObjectInserter(writer, SEED_PREFIX)) {
+    try (ObjectInserter objects = new ObjectInserter(writer, ORG, SEED_PREFIX)) {
       Blocks blocks = new Blocks(history.webhooks().map(objects::add), BLOCK_LIMITS);
       for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
         events.insert(SEED_PREFIX + EventRows.TABLE, block.token().toString(), block.frame());
@@ -87,7 +104,7 @@ final class GeneratedHistory {
     }
   }
 
-  private void copy(String table) {
+  private void copy(String table, String org, long copies) {
     StringJoiner values = new StringJoiner(", ");
     writer.rows(
         COLUMNS.bind("table", table),
@@ -97,17 +114,21 @@ final class GeneratedHistory {
         INSERT INTO %2$s
         WITH concat('X', toString(copy)) AS suffix,
             (SELECT groupArrayArray([account_id, login]) FROM %1$saccounts FINAL WHERE kind = 'bot') AS bots
-        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range({copies:UInt8}) AS copy
-        SETTINGS max_block_size = 2000, min_insert_block_size_rows = 400000, max_threads = 1"""
+        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range({first:UInt32}, {end:UInt32}) AS copy
+        SETTINGS max_block_size = 16000, min_insert_block_size_rows = 400000, max_threads = 1"""
             .formatted(SEED_PREFIX, table, values);
-    writer.execute(Sql.of(insert).bind("copies", COPIES));
+    Sql statement = Sql.of(insert).bind("org", org).bind("copies", copies);
+    for (long first = 0; first < copies; first += COPIES_PER_STATEMENT) {
+      long end = Math.min(copies, first + COPIES_PER_STATEMENT);
+      writer.execute(statement.bind("first", first).bind("end", end));
+    }
   }
 
   /** Returns the SQL for a column's value in one copy. All copies share the bots. */
   private static String valueInCopy(String table, String column, String type) {
     if (type.equals("UInt64") && column.matches("(.*_)?id")) {
       // Interleaved, so that ids still grow with time across all repositories.
-      return "if(%1$s = 0, 0, %1$s * {copies:UInt8} + copy)".formatted(column);
+      return "if(%1$s = 0, 0, %1$s * {copies:UInt32} + copy)".formatted(column);
     } else if (NAME_COLUMNS.contains(column)
         || (table + "." + column).equals("repositories.name")) {
       return "if(%1$s = '', '', concat(%1$s, suffix))".formatted(column);
@@ -115,16 +136,13 @@ final class GeneratedHistory {
       return "if(%1$s = '' OR has(bots, %1$s), %1$s, concat(%1$s, suffix))".formatted(column);
     }
     return switch (column) {
+      case "org" -> "{org:String}";
       case "issue_key" -> "replaceOne(issue_key, '-', concat(suffix, '-'))";
       case "issue_keys" -> "arrayMap(key -> replaceOne(key, '-', concat(suffix, '-')), issue_keys)";
-      case "ingest_block" -> "reinterpretAsUUID(sipHash128(blockNumber()))";
+      case "ingest_block" -> "reinterpretAsUUID(sipHash128({first:UInt32}, blockNumber()))";
       // Neither facts nor panels read payloads, and compressing them would take minutes.
       case "payload" -> "NULL";
       default -> column;
     };
-  }
-
-  private void run(String sql) {
-    writer.execute(Sql.of(sql));
   }
 }

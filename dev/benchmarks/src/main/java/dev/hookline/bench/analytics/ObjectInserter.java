@@ -17,19 +17,20 @@ final class ObjectInserter implements AutoCloseable {
 
   private final Map<ObjectType, ObjectTable> tables;
   private final BufferedInserts inserts;
+  private final String org;
   private final String tablePrefix;
   private long offset;
 
-  ObjectInserter(ClickHouseClient writer, String tablePrefix) {
+  ObjectInserter(ClickHouseClient writer, String org, String tablePrefix) {
     this.tables = ObjectTable.all(writer);
     this.inserts = new BufferedInserts(writer);
+    this.org = org;
     this.tablePrefix = tablePrefix;
   }
 
   /** Adds the objects of a webhook, and returns its event. */
   NormalizedEvent add(Webhook webhook) {
-    EventIdentity identity =
-        new EventIdentity(GeneratedHistory.ORG, webhook.source(), webhook.deliveryId());
+    EventIdentity identity = new EventIdentity(org, webhook.source(), webhook.deliveryId());
     NormalizedEvent event =
         Events.normalize(
             identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);

@@ -18,6 +18,7 @@ import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 /** Measures what the web page reads: each panel, the search, and the pages of single objects. */
 record ReadTimes(ClickHouseClient analyst, Report report) {
   private static final int RUNS = 5;
-  private static final int GOAL_MILLIS = 150;
+  private static final int LOOKUP_GOAL_MILLIS = 150;
   private static final ZoneId UTC = ZoneId.of("UTC");
 
   private static final String LATEST_LIVE_CHANGE =
@@ -48,7 +49,8 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       "SELECT incident_key FROM v_incidents ORDER BY (counted, opened_at) DESC LIMIT 1";
 
   void measure() {
-    measurePanels();
+    measurePanels("three months", Duration.ofDays(13 * 7), 100);
+    measurePanels("two years", SPAN, 200);
     measureSearches();
     TraceReader pages = new TraceReader(analyst, ORG, PeopleVisibility.VISIBLE, UTC, Instant.now());
     measurePage("change", CHANGE_KEY, pages::change);
@@ -56,12 +58,13 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
     measurePage("incident", INCIDENT_KEY, pages::incident);
   }
 
-  /** Reads each panel over the whole history. */
-  private void measurePanels() {
-    PanelFilter filter = PanelFilter.of(ORG, END.minus(SPAN), END);
+  /** Reads each panel by week, over the end of the history. */
+  private void measurePanels(String spanName, Duration span, int goalMillis) {
+    PanelFilter filter = PanelFilter.of(ORG, END.minus(span), END);
     PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
     for (Panel panel : Panels.all().values()) {
-      measureRead("panel " + panel.name(), () -> reader.panel(panel, filter));
+      String name = "panel " + panel.name() + ", " + spanName;
+      measureRead(name, goalMillis, () -> reader.panel(panel, filter));
     }
   }
 
@@ -81,6 +84,7 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
   private void measureSearch(String kind, String text) {
     measureRead(
         "search for " + kind,
+        LOOKUP_GOAL_MILLIS,
         () -> {
           if (Search.find(analyst, ORG, text, UTC, END).changes().isEmpty()) {
             throw HooklineException.error("the search for '" + text + "' finds no change");
@@ -94,6 +98,7 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
     if (!key.isEmpty()) { // a small history may have no incident
       measureRead(
           "page of one " + kind,
+          LOOKUP_GOAL_MILLIS,
           () -> {
             if (page.apply(key).isEmpty()) {
               throw HooklineException.error("the " + kind + " " + key + " has no page");
@@ -102,13 +107,13 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
     }
   }
 
-  private void measureRead(String name, Runnable query) {
+  private void measureRead(String name, int goalMillis, Runnable query) {
     List<Double> seconds = new ArrayList<>();
     while (seconds.size() < RUNS) {
       long start = System.nanoTime();
       query.run();
       seconds.add(Benchmark.secondsSince(start));
     }
-    report.atMost(name + ", median ms", Benchmark.percentile(seconds, 50) * 1e3, GOAL_MILLIS);
+    report.atMost(name + ", median ms", Benchmark.percentile(seconds, 50) * 1e3, goalMillis);
   }
 }

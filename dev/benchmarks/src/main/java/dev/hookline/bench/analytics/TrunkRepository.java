@@ -1,7 +1,5 @@
 package dev.hookline.bench.analytics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hookline.simulator.organisation.SimulatedCommit;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
@@ -25,11 +23,13 @@ final class TrunkRepository {
   private final int services;
   private long pullRequests;
 
-  /** Creates a repository. Repositories with different small {@code number}s share no id. */
+  /**
+   * Creates a repository. Repositories with different small {@code number}s share no id. So each
+   * has its own deploying bot, and all these accounts have the login {@code github-actions[bot]}.
+   */
   TrunkRepository(String name, int number, int services) {
     SimulatedOrganisation organisation =
-        new SimulatedOrganisation(
-            GeneratedHistory.ORG, number, webhook -> webhooks.add(withOwnBot(webhook, name)));
+        new SimulatedOrganisation(GeneratedHistory.ORG, number, webhooks::add);
     this.repository = organisation.repository(name);
     this.author = organisation.user(name + "-author");
     this.reviewer = organisation.user(name + "-reviewer");
@@ -82,17 +82,6 @@ final class TrunkRepository {
     String environment = services == 1 ? "production" : "prod-" + pullRequests % services;
     repository.deploy(at, environment, repository.head()).status(at, "success");
     return drain();
-  }
-
-  /** Renames the bot. If two accounts share a login, each of their events changes all scopes. */
-  private static Webhook withOwnBot(Webhook webhook, String name) {
-    String body = new String(webhook.body(), UTF_8).replace("github-actions[", name + "-actions[");
-    return new Webhook(
-        webhook.source(),
-        webhook.eventType(),
-        webhook.deliveryId(),
-        webhook.at(),
-        body.getBytes(UTF_8));
   }
 
   private List<Webhook> drain() {
