@@ -32,7 +32,10 @@ public final class JobCluster implements JobControl, AutoCloseable {
   /** Stops any running processes, and starts the job from its latest checkpoint, if any. */
   public void start(int parallelism) {
     close();
-    cluster = FlinkCluster.builder(lib, directory, job.withParallelism(parallelism)).start();
+    cluster =
+        FlinkCluster.builder(lib, directory, job.withParallelism(parallelism))
+            .taskManagers(2)
+            .start();
   }
 
   @Override

@@ -103,7 +103,8 @@ final class ClusterFiles {
 
   private static List<String> jvm(List<String> memory) {
     List<String> jvm = new ArrayList<>(memory);
-
+    // By default each of the two actor systems wakes a thread every 10 ms, also without events.
+    jvm.add("-Dpekko.scheduler.tick-duration=50ms");
     Template.read("flink/add-opens.txt").lines().forEach(jvm::add);
     return jvm;
   }

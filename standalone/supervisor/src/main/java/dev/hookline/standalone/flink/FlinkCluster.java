@@ -138,7 +138,7 @@ public final class FlinkCluster extends ProcessGroup {
     private String portSetting = "the REST port";
 
     private Duration heartbeatTimeout = Duration.ofSeconds(5);
-    private int taskManagers = 2; // the second is a standby
+    private int taskManagers = 1;
 
     private Builder(Path lib, DataDirectory directory, FlinkJob job) {
       this.lib = lib;
@@ -163,9 +163,9 @@ public final class FlinkCluster extends ProcessGroup {
       return this;
     }
 
-    /** Starts only one TaskManager, so none can take over. */
-    Builder withoutStandby() {
-      this.taskManagers = 1;
+    /** Sets the number of TaskManagers, each with two slots; 1 by default. */
+    public Builder taskManagers(int count) {
+      this.taskManagers = count;
       return this;
     }
 

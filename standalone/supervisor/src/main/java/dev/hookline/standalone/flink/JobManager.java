@@ -28,7 +28,7 @@ final class JobManager extends ProcessService {
     return files.startJobManager(
         name(),
         List.of(
-            "-Xms256m",
+            "-Xms64m",
             "-Xmx256m",
             "-XX:MaxMetaspaceSize=128m",
             // the file that the web interface shows

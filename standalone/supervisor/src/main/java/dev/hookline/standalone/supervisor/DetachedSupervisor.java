@@ -46,6 +46,7 @@ public final class DetachedSupervisor {
         List.of(
             "setsid",
             Jvm.JAVA.toString(),
+            "-Xms32m",
             "-Xmx256m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",

@@ -91,7 +91,7 @@ final class LocalStack implements AutoCloseable {
         FlinkJob.of(settings.jobJar())
             .withArgs("--config", settings.jobConfig().toString())
             .withEnvironment(settings.environment());
-    Objects.requireNonNull(servers).startFlink(job);
+    Objects.requireNonNull(servers).startFlink(job, settings.taskManagers());
   }
 
   private void startProgram(Program program, Path config, String url, String adminUrl) {

@@ -30,8 +30,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * Runs Kafka, Redis, PostgreSQL, ClickHouse and Flink as processes on loopback, with data, logs and
- * pid files in one locked directory. Call {@link #startFlink(FlinkJob)} once topics and tables
- * exist. A restart on the same directory keeps data, ports and passwords.
+ * pid files in one locked directory. Call {@link #startFlink} once topics and tables exist. A
+ * restart on the same directory keeps data, ports and passwords.
  */
 public final class ServerGroup implements AutoCloseable {
   /** Starting is CPU-bound: on two cores a third parallel start gains nothing. */
@@ -97,12 +97,13 @@ public final class ServerGroup implements AutoCloseable {
    *
    * @throws StandaloneException if it does not come up; the other components continue
    */
-  public FlinkCluster startFlink(FlinkJob job) {
+  public FlinkCluster startFlink(FlinkJob job, int taskManagers) {
     options.progress.accept("Starting flink ...");
     // Not synchronized: the start takes seconds, and close() must not wait for it.
     FlinkCluster flink =
         FlinkCluster.builder(options.lib("flink"), options.directory, job)
             .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting())
+            .taskManagers(taskManagers)
             .start();
     if (!registerUnlessClosed(flink)) {
       flink.close();

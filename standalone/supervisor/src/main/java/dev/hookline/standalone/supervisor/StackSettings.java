@@ -47,12 +47,16 @@ public final class StackSettings {
   /** PostgreSQL, for the outbox and the alerts. */
   public static final String OUTBOX = "outbox";
 
+  /** The variable with the number of TaskManagers. One has all the slots that the job needs. */
+  public static final String TASK_MANAGERS = "HOOKLINE_TASK_MANAGERS";
+
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
   private final Path gatewayConfig;
   private final Map<String, Integer> ports = new TreeMap<>();
+  private final int taskManagers;
   private String gateway;
   private String admin;
   private String console;
@@ -61,6 +65,11 @@ public final class StackSettings {
   private StackSettings(CliContext context, Path gatewayConfig) {
     this.context = context;
     this.gatewayConfig = gatewayConfig;
+    String count = context.environment().getOrDefault(TASK_MANAGERS, "").strip();
+    if (!count.matches("[12]?")) {
+      throw HooklineException.error(TASK_MANAGERS + " must be 1 or 2; got '" + count + "'");
+    }
+    this.taskManagers = count.isEmpty() ? 1 : Integer.parseInt(count);
   }
 
   /**
@@ -116,6 +125,10 @@ public final class StackSettings {
    */
   boolean hasOutbox() {
     return requestsOutbox(context) || Files.exists(context.home().resolve("postgres/data"));
+  }
+
+  int taskManagers() {
+    return taskManagers;
   }
 
   Path workerConfig() {

@@ -76,7 +76,7 @@ class FlinkClusterIT {
 
     written = temp.resolve("rewritten.txt");
     job = job.withArgs("--config", written.toString());
-    try (FlinkCluster flink = cluster().withoutStandby().start()) {
+    try (FlinkCluster flink = cluster().taskManagers(1).start()) {
       Awaitility.await("what the new arguments name")
           .atMost(TIMEOUT)
           .until(() -> Files.exists(written));
@@ -114,7 +114,7 @@ class FlinkClusterIT {
     assertThat(outcome.state()).as(outcome.text()).isEqualTo(SavepointOutcome.State.STOPPED);
     assertThat(running.isAlive()).isFalse();
     long atStop = lastNumber();
-    try (FlinkCluster flink = cluster().withoutStandby().start()) {
+    try (FlinkCluster flink = cluster().taskManagers(1).start()) {
       awaitNumberAbove(atStop);
       assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000002/savepoint-");
       awaitCheckpointAfter(flink, 0);
@@ -130,7 +130,9 @@ class FlinkClusterIT {
   }
 
   private FlinkCluster.Builder cluster() {
-    return FlinkCluster.builder(LIB, directory, job).heartbeatTimeout(HEARTBEAT_TIMEOUT);
+    return FlinkCluster.builder(LIB, directory, job)
+        .taskManagers(2)
+        .heartbeatTimeout(HEARTBEAT_TIMEOUT);
   }
 
   private long lastNumber() throws IOException {

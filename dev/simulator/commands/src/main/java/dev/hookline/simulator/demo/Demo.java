@@ -25,6 +25,7 @@ import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.simulator.traffic.Traffic;
+import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,9 +126,12 @@ public final class Demo {
   /** Starts the local stack, and fails if its job does not run. */
   static Supervisor start(CliContext context, Terminal terminal) {
     // Names may be shown, because they are simulated or come from a clone on this machine.
+    // The second TaskManager takes over when the demo kills the first.
     Supervisor stack =
         Supervisor.start(
-            context.withDefault("HOOKLINE_PEOPLE", "visible"),
+            context
+                .withDefault("HOOKLINE_PEOPLE", "visible")
+                .withDefault(StackSettings.TASK_MANAGERS, "2"),
             context.root().resolve("conf/demo.yaml"),
             terminal);
     Optional<String> failure = stack.jobFailure();

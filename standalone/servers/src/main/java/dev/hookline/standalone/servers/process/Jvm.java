@@ -33,10 +33,10 @@ public final class Jvm {
   /**
    * The command line of a process whose class path is a directory of jars.
    *
-   * @param heap such as {@code 512m}
+   * @param heap the maximum, such as {@code 512m}. The heap starts small and grows on demand.
    */
   public static List<String> command(String heap, Path lib, String... mainAndArguments) {
-    List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Xmx" + heap));
+    List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Xms64m", "-Xmx" + heap));
     command.addAll(options());
     command.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     command.addAll(List.of(mainAndArguments));
