@@ -58,8 +58,6 @@ final class GeneratedHistory {
   private static final String ACCOUNT_COLUMNS =
       "(account|actor|assignee|author|person|pusher|reviewer)_id|.*login|author";
 
-  private static final Sql CREATE_SEED =
-      Sql.of("CREATE TABLE {seed:Identifier} AS {table:Identifier}");
   private static final Sql COLUMNS =
       Sql.of(
           """
@@ -78,7 +76,7 @@ final class GeneratedHistory {
     List<String> tables = new ArrayList<>(List.of(EventRows.TABLE));
     ObjectTypes.all().forEach(type -> tables.add(type.table()));
     for (String table : tables) {
-      writer.execute(CREATE_SEED.bind("seed", SEED_PREFIX + table).bind("table", table));
+      writer.execute(Sql.of("CREATE TABLE %s%2$s AS %2$s".formatted(SEED_PREFIX, table)));
     }
     insertSeed(approximateEvents / copies, events);
     tables.forEach(table -> copy(table, ORG, copies));
