@@ -41,4 +41,26 @@ class MigratorIT extends MigratorContract {
     assertThat(database().migrate(List.of(LOG, users, third)).applied()).contains("V003__a.sql");
     assertThat(database().migrate(List.of(LOG, users, third)).skipped()).hasSize(1);
   }
+
+  @Test
+  void theEarlierProgressHoldsForAllOrganisationsEvenIfItsMigrationRunsTwice() {
+    List<Migration> files = SqlFiles.migrations();
+    String create =
+        files.get(10).statements().stream()
+            .filter(statement -> statement.contains(".fact_progress"))
+            .findFirst()
+            .orElseThrow();
+    String oldRow = "INSERT INTO ${database}.fact_progress VALUES ('2026-01-01 00:00:00')";
+    String alter = files.get(20).sql();
+    String sql = create + ";\n" + oldRow + ";\n" + alter + alter;
+    database().migrate(List.of(LOG, Migration.of("V002__progress.sql", sql)));
+
+    database().run("INSERT INTO DB.fact_progress VALUES ('acme', '2027-01-01 00:00:00')");
+    database().run("OPTIMIZE TABLE DB.fact_progress FINAL");
+    assertThat(
+            database()
+                .rows(
+                    "SELECT concat(org, ':', toString(toYear(current_at))) FROM DB.fact_progress FINAL"))
+        .containsExactlyInAnyOrder(":2026", "acme:2027");
+  }
 }

@@ -193,7 +193,7 @@ public abstract class AuditedLog {
     objects.flush(sql -> writer().text(sql, "TSV"));
     FactStore.updateAll(writer());
     // No worker runs, so the audit must not wait for one.
-    run("INSERT INTO fact_progress VALUES ('2100-01-01 00:00:00')");
+    run("INSERT INTO fact_progress (current_at) VALUES ('2100-01-01 00:00:00')");
     commit(5, 2);
   }
 

@@ -128,7 +128,7 @@ class FactComparisonIT {
 
   /** A worker that takes the facts for correct. */
   private static void onlyReportProgress() {
-    run("INSERT INTO fact_progress SELECT now64(3)");
+    run("INSERT INTO fact_progress (current_at) SELECT now64(3)");
   }
 
   private static void deploy() {

@@ -225,7 +225,7 @@ public final class FactStore {
       ByteArrayOutputStream row = new ByteArrayOutputStream();
       RowBinary.write(currentAt, row);
       beforeStep.accept("insert");
-      clickHouse.insert("fact_progress", "RowBinary", row.toByteArray());
+      clickHouse.insert("fact_progress (current_at)", "RowBinary", row.toByteArray());
       published = currentAt;
     }
   }

@@ -119,7 +119,7 @@ class WaitingRulesIT extends RuleFixture {
       String scope =
           "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('" + org + "', 'x', ";
       views.run(scope + "'failed', 1)");
-      views.run("INSERT INTO fact_progress SELECT now() + INTERVAL 1 DAY");
+      views.run("INSERT INTO fact_progress (current_at) SELECT now() + INTERVAL 1 DAY");
       eventually(
           () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
       assertThat(table.rows("text")).isEmpty();
