@@ -5,10 +5,8 @@ import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.Authorship;
 import dev.hookline.model.Commit;
-import dev.hookline.model.Mentions;
 import dev.hookline.model.PullRequest;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,15 +44,17 @@ record Author(@Nullable String login, String kind, List<String> teams) {
 
   /** Returns the columns of a row, with the assistant that a commit or the pull request names. */
   Authorship columns(@Nullable PullRequest request, List<Commit> commits) {
-    String assistant =
-        Stream.concat(
-                commits.stream().map(Commit::mentions),
-                Stream.ofNullable(request).map(PullRequest::mentions))
-            .map(Mentions::assistant)
-            .filter(name -> !name.isEmpty() && kind.equals("human"))
-            .findFirst()
-            .orElse(null);
-    return new Authorship(login, kind, teams, assistant);
+    String assistant = kind.equals("human") ? assistantOf(request, commits) : "";
+    return new Authorship(login, kind, teams, assistant.isEmpty() ? null : assistant);
+  }
+
+  private static String assistantOf(@Nullable PullRequest request, List<Commit> commits) {
+    for (Commit commit : commits) {
+      if (!commit.mentions().assistant().isEmpty()) {
+        return commit.mentions().assistant();
+      }
+    }
+    return request == null ? "" : request.mentions().assistant();
   }
 
   boolean isBot() {

@@ -29,7 +29,6 @@ import dev.hookline.facts.row.ReviewFact;
 import dev.hookline.facts.row.ServiceFact;
 import dev.hookline.facts.row.SharedChangeFact;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.Push;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,7 +38,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The rows from which the DORA metrics are computed. */
@@ -83,7 +81,7 @@ public record DeliveryFacts(
       DeliveryMemo memo,
       Consumer<Fact> rows) {
     ScopeObjects input = new ScopeObjects(catalog, objects);
-    Map<String, Changes> changesByRepository = findChanges(input, catalog, people);
+    Map<String, Changes> changesByRepository = memo.update(input.repositories(), catalog, people);
     Services services = new Services(catalog, input.directory(), changesByRepository);
     Map<String, List<Service>> servicesByRepository = services.assign(input.reports());
     CorrectedDeployments corrected =
@@ -105,15 +103,15 @@ public record DeliveryFacts(
     IssueLinks issues = new IssueLinks(input.directory());
     changesByRepository.forEach(
         (key, changes) -> {
-          List<Revert> reverts = Revert.allOf(changes);
-          Hotfixes hotfixes = new Hotfixes(changes, catalog.hotfixes());
+          List<Revert> reverts = memo.revertsOf(key);
+          Hotfixes hotfixes = memo.hotfixesOf(key);
           LiveStates states = new LiveStates(reverts);
           ServiceLinks serviceLinks = new ServiceLinks(services.hasManifests(key));
           for (Rollouts rollouts : rolloutsByRepository.getOrDefault(key, List.of())) {
             Map<Change, DeploymentLink> links = DeploymentLink.claim(rollouts);
             Outcomes outcomes =
                 new Outcomes(rollouts, links, reverts, hotfixes, blame, corrections, window);
-            new DeploymentRows(org, people, rollouts, outcomes, corrections).all().forEach(rows);
+            new DeploymentRows(org, people, rollouts, outcomes, corrections).addTo(rows);
             serviceLinks.addService(rollouts.service(), links);
             states.addService(rollouts, links, outcomes);
             serviceRows(org, rollouts.service(), input.directory()).forEach(serviceRows::add);
@@ -125,21 +123,6 @@ public record DeliveryFacts(
 
   private static <T extends Fact> List<T> only(Class<T> table, List<Fact> rows) {
     return rows.stream().filter(table::isInstance).map(table::cast).toList();
-  }
-
-  private static Map<String, Changes> findChanges(
-      ScopeObjects input, Catalog catalog, People people) {
-    Predicate<Push> isByBot =
-        push ->
-            push.pusherIsBot()
-                || people.byId(push.origin().source(), push.pusherId()).kind().equals("bot");
-    Map<String, Changes> changesByRepository = new TreeMap<>();
-    input
-        .repositories()
-        .forEach(
-            (key, objects) ->
-                changesByRepository.put(key, new Changes(History.of(objects, isByBot, catalog))));
-    return changesByRepository;
   }
 
   private static <T> List<T> flatten(Map<String, List<T>> byRepository) {

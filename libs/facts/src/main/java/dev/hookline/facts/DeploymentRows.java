@@ -9,6 +9,7 @@ import dev.hookline.facts.failure.Outcomes;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.RepositoryRef;
 import java.time.Instant;
 import java.util.Collections;
@@ -16,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the rows of one service's deployments. */
@@ -40,14 +43,15 @@ final class DeploymentRows {
     this.corrections = corrections;
   }
 
-  List<DeploymentFact> all() {
-    return Stream.concat(
-            rollouts.successes().stream()
-                .map(success -> row(success.deployment(), success.rollout())),
-            rollouts.service().deployments().stream()
-                .filter(deployment -> !deployment.isLive())
-                .map(deployment -> row(deployment, /* rollout= */ null)))
-        .toList();
+  void addTo(Consumer<Fact> rows) {
+    for (Rollouts.Success success : rollouts.successes()) {
+      rows.accept(row(success.deployment(), success.rollout()));
+    }
+    for (Deployment deployment : rollouts.service().deployments()) {
+      if (!deployment.isLive()) {
+        rows.accept(row(deployment, /* rollout= */ null));
+      }
+    }
   }
 
   private DeploymentFact row(Deployment deployment, @Nullable Rollout rollout) {
@@ -108,11 +112,9 @@ final class DeploymentRows {
   }
 
   private List<String> teamsOf(Rollout rollout) {
-    return rollout.changes().stream()
-        .flatMap(change -> Author.of(change, people).teams().stream())
-        .distinct()
-        .sorted()
-        .toList();
+    SortedSet<String> names = new TreeSet<>();
+    rollout.changes().forEach(change -> names.addAll(Author.of(change, people).teams()));
+    return List.copyOf(names);
   }
 
   private static @Nullable String whyNot(Deployment deployment, @Nullable Rollout rollout) {

@@ -2,9 +2,9 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
-import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
+import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.issue.IssueLinks;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.LeadTime;
@@ -15,10 +15,10 @@ import dev.hookline.facts.row.RepositoryRef;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the rows of one repository's pull requests. */
@@ -99,36 +99,46 @@ final class PullRequestRows {
   /** A commit that the merge itself made does not tell when the work began. */
   private static @Nullable Instant firstCommitAt(PullRequestHistory request, List<Commit> commits) {
     PullRequest latest = request.latest();
-    return commits.stream()
-        .filter(commit -> commit.isNew() || commit.onDefaultBranch())
-        .filter(
-            commit ->
-                !commit.sha().equals(request.sha())
-                    || commit.sha().equals(latest.headSha())
-                    || commit.authoredAt().isBefore(latest.createdAt()))
-        .map(Change::writtenAt)
-        .min(Comparator.naturalOrder())
-        .orElse(null);
+    Instant first = null;
+    for (Commit commit : commits) {
+      boolean isMadeByMerge =
+          commit.sha().equals(request.sha())
+              && !commit.sha().equals(latest.headSha())
+              && !commit.authoredAt().isBefore(latest.createdAt());
+      if ((commit.isNew() || commit.onDefaultBranch()) && !isMadeByMerge) {
+        Instant writtenAt = Change.writtenAt(commit);
+        first = first == null ? writtenAt : Timeline.min(first, writtenAt);
+      }
+    }
+    return first;
   }
 
   private List<Commit> withHeadAndMerge(PullRequestHistory request, List<Commit> ownCommits) {
-    History history = changes.history();
-    Stream<Commit> headAndMerge =
-        Stream.of(request.latest().headSha(), request.mergedAt() == null ? "" : request.sha())
-            .map(sha -> history.log().commits().getOrDefault(sha, history.git().commits().get(sha)))
-            .filter(Objects::nonNull);
-    return Stream.concat(ownCommits.stream(), headAndMerge).toList();
+    List<Commit> commits = new ArrayList<>(ownCommits);
+    for (String sha : List.of(request.latest().headSha(), mergeCommitOf(request))) {
+      Commit commit = changes.history().log().commits().get(sha);
+      if (commit != null) {
+        commits.add(commit);
+      }
+    }
+    return commits;
   }
 
   private static List<String> shasOf(PullRequestHistory request, List<Commit> commits) {
-    return Stream.concat(
-            Stream.of(request.mergedAt() == null ? "" : request.sha(), request.latest().headSha()),
-            commits.stream().map(Commit::sha))
-        .filter(sha -> !sha.isEmpty())
-        .distinct()
-        .limit(MAX_SHAS)
-        .sorted()
-        .toList();
+    SortedSet<String> shas = new TreeSet<>();
+    shas.add(mergeCommitOf(request));
+    shas.add(request.latest().headSha());
+    shas.remove("");
+    for (Commit commit : commits) {
+      if (shas.size() < MAX_SHAS && !commit.sha().isEmpty()) {
+        shas.add(commit.sha());
+      }
+    }
+    return List.copyOf(shas);
+  }
+
+  private static String mergeCommitOf(PullRequestHistory request) {
+    return request.mergedAt() == null ? "" : request.sha();
   }
 
   private static String whyNotMerged(PullRequest request, Author author) {

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +83,13 @@ final class ServiceLinks {
   }
 
   private List<String> servicesWhere(Predicate<Service> covers) {
-    return services.stream().filter(covers).map(Service::name).distinct().sorted().toList();
+    SortedSet<String> names = new TreeSet<>();
+    for (Service service : services) {
+      if (covers.test(service)) {
+        names.add(service.name());
+      }
+    }
+    return List.copyOf(names);
   }
 
   private @Nullable String whyNot(Change change, boolean isByBot, @Nullable DeploymentLink link) {

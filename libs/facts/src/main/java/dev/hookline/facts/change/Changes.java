@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,11 @@ public final class Changes {
   private final Map<String, Change> byCommit = new HashMap<>();
   private final Map<List<String>, List<Commit>> landedByBranchAndMerge = new HashMap<>();
   private final Copies copies;
-  private final int[][] deliveredByIndex;
+
+  /** The changes that commit i delivers start at {@code delivered[firstDelivered[i]]}. */
+  private final int[] delivered;
+
+  private final int[] firstDelivered;
   private final PathIndex pathIndex;
 
   /** Finds the changes in a history. */
@@ -51,7 +56,9 @@ public final class Changes {
       byCommit.merge(change.sha(), change, (known, next) -> next.isPromotion() ? known : next);
     }
     copies = new Copies(this);
-    deliveredByIndex = indexDeliveries();
+    List<String> hashes = history.graph().hashes();
+    firstDelivered = new int[hashes.size() + 1];
+    delivered = indexDeliveries(hashes);
     pathIndex = new PathIndex(all);
     for (Change change : all) {
       if (!originalsOf(change).isEmpty()) {
@@ -78,8 +85,8 @@ public final class Changes {
    * the merge commit, the final head or a copy of that change.
    */
   public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
-    for (int change : deliveredByIndex[commitIndex]) {
-      visitor.accept(change);
+    for (int i = firstDelivered[commitIndex]; i < firstDelivered[commitIndex + 1]; i++) {
+      visitor.accept(delivered[i]);
     }
   }
 
@@ -127,8 +134,8 @@ public final class Changes {
     return change == null && parents.size() > 1 ? byCommit.get(parents.get(1)) : change;
   }
 
-  /** Returns the indexes of the changes that each commit delivers, by the commit's index. */
-  private int[][] indexDeliveries() {
+  /** Returns the indexes of the changes that the commits deliver, and fills firstDelivered. */
+  private int[] indexDeliveries(List<String> hashes) {
     Map<String, List<Change>> deliveredBy = new HashMap<>();
     for (Change change : all) {
       PullRequestHistory request = change.request();
@@ -141,18 +148,18 @@ public final class Changes {
         addToIndex(deliveredBy, request.latest().headSha(), change);
       }
     }
-    List<String> hashes = history.graph().hashes();
-    int[][] byIndex = new int[hashes.size()][];
+    IntStream.Builder indexes = IntStream.builder();
     for (int i = 0; i < hashes.size(); i++) {
       String sha = hashes.get(i);
       Commit commit = history.log().commits().getOrDefault(sha, history.log().imported().get(sha));
       if (commit != null) {
         copies.originalsOf(commit).forEach(original -> addToIndex(deliveredBy, sha, original));
       }
-      byIndex[i] =
-          deliveredBy.getOrDefault(sha, List.of()).stream().mapToInt(Change::index).toArray();
+      List<Change> changes = deliveredBy.getOrDefault(sha, List.of());
+      changes.forEach(change -> indexes.add(change.index()));
+      firstDelivered[i + 1] = firstDelivered[i] + changes.size();
     }
-    return byIndex;
+    return indexes.build().toArray();
   }
 
   /**

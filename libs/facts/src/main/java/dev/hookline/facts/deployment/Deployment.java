@@ -46,7 +46,7 @@ public record Deployment(
     private static final Pattern REF_PREFIX = Pattern.compile("^refs/(heads|tags)/");
 
     public Code {
-      ref = REF_PREFIX.matcher(ref).replaceFirst("");
+      ref = ref.startsWith("refs/") ? REF_PREFIX.matcher(ref).replaceFirst("") : ref;
     }
 
     Code(String sha, String ref, String tag, List<String> hashes) {

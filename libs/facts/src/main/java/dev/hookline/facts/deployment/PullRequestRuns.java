@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A deployment by a pull request's CI run is production only if the run starts after the merge.
@@ -29,9 +28,13 @@ final class PullRequestRuns {
 
   /** Returns whether a pull request's run made a deployment, and no merge is known before it. */
   boolean startedBeforeMerge(String sha, List<DeploymentStatus> statuses) {
-    return statuses.stream()
-        .flatMap(status -> Stream.ofNullable(status.pullRequestRunAt()))
-        .anyMatch(runAt -> !wasMerged(sha, runAt));
+    for (DeploymentStatus status : statuses) {
+      Instant runAt = status.pullRequestRunAt();
+      if (runAt != null && !wasMerged(sha, runAt)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean wasMerged(String sha, Instant at) {

@@ -11,8 +11,8 @@ import java.util.Set;
 /** One commit of a service going live, in one or several environments. It counts once. */
 public final class Rollout {
   private final Deployment first;
-  private final Set<String> environments = new HashSet<>();
-  private final List<Change> changes = new ArrayList<>();
+  private final Set<String> environments = new HashSet<>(2);
+  private final List<Change> changes = new ArrayList<>(1);
   private boolean isRollback;
   private Instant rolledBackAt = Instant.MAX;
   private Instant failedAt = Instant.MAX;

@@ -23,6 +23,9 @@ public final class Services {
   /** A service with its entry in the catalog. A group has the entry of its first service. */
   private record Listed(Catalog.Service entry, Service service) {}
 
+  /** The parts of a deployment that decide its services. */
+  private record Route(String tag, String ref, String environment) {}
+
   private final Catalog catalog;
   private final ServiceDirectory directory;
   private final Map<String, Changes> repositories;
@@ -91,8 +94,13 @@ public final class Services {
         key.equals(ServiceDirectory.UNKNOWN) ? List.of() : group(entries, changes, hasOnlyReports);
     Service unlisted = new Service(changes.history().repository().name(), List.of(), changes);
     boolean hasManifests = hasManifests(key);
+    Map<Route, List<Service>> ownersByRoute = new HashMap<>();
     for (Deployment deployment : deployments.getOrDefault(key, List.of())) {
-      List<Service> owners = ownersOf(deployment, listed);
+      Deployment.Code code = deployment.code();
+      List<Service> owners =
+          ownersByRoute.computeIfAbsent(
+              new Route(code.tag(), code.ref(), deployment.environmentKey()),
+              route -> ownersOf(route, listed));
       owners.forEach(service -> service.deployments().add(deployment));
       if (owners.isEmpty() && !hasManifests) {
         unlisted.deployments().add(deployment);
@@ -152,9 +160,9 @@ public final class Services {
    * A service that names the deployment's tag or environment wins over a service that names
    * neither.
    */
-  private static List<Service> ownersOf(Deployment deployment, List<Listed> listed) {
-    String tag = deployment.code().tag();
-    String ref = deployment.code().ref();
+  private static List<Service> ownersOf(Route route, List<Listed> listed) {
+    String tag = route.tag();
+    String ref = route.ref();
     List<Service> named = new ArrayList<>();
     List<Service> general = new ArrayList<>();
     for (Listed group : listed) {
@@ -167,7 +175,7 @@ public final class Services {
           named.add(group.service());
         }
       } else if (!entry.environment().isEmpty()) {
-        if (entry.environment().equalsIgnoreCase(deployment.environmentKey())) {
+        if (entry.environment().equalsIgnoreCase(route.environment())) {
           named.add(group.service());
         }
       } else if (!ref.isEmpty() && entry.tags().matches(ref)) {

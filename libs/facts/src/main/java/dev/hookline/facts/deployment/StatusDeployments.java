@@ -3,10 +3,10 @@ package dev.hookline.facts.deployment;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.facts.graph.History;
+import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.DeploymentStatus;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,13 +59,18 @@ final class StatusDeployments {
     DeploymentStatus last = statuses.get(statuses.size() - 1);
     String sha = history.graph().expand(last.sha());
     String environment = last.environment().isEmpty() ? rule.environment() : last.environment();
-    Instant createdAt =
-        Collections.min(statuses.stream().map(DeploymentStatus::deploymentCreatedAt).toList());
+    Instant createdAt = Instant.MAX;
+    boolean isMarkedProduction = false;
+    boolean isMarkedNonProduction = false;
+    boolean isByHelper = false;
+    for (DeploymentStatus status : statuses) {
+      createdAt = Timeline.min(createdAt, status.deploymentCreatedAt());
+      isMarkedProduction |= status.isMarkedProduction();
+      isMarkedNonProduction |= status.isMarkedNonProduction();
+      isByHelper |= helperJobs.isByHelper(status);
+    }
     ProductionStatus production =
-        environments.decide(
-            environment,
-            statuses.stream().anyMatch(DeploymentStatus::isMarkedProduction),
-            statuses.stream().anyMatch(DeploymentStatus::isMarkedNonProduction));
+        environments.decide(environment, isMarkedProduction, isMarkedNonProduction);
     return new Deployment(
         history.repository().source(),
         "deployment_status",
@@ -73,7 +78,7 @@ final class StatusDeployments {
         environment,
         production
             .unless(pullRequestRuns.startedBeforeMerge(sha, statuses), "before the merge")
-            .unless(statuses.stream().anyMatch(helperJobs::isByHelper), "job does not deploy"),
+            .unless(isByHelper, "job does not deploy"),
         new Deployment.Code(sha, last.ref(), "", last.payloadHashes()),
         createdAt,
         progress(statuses, createdAt),
@@ -99,6 +104,6 @@ final class StatusDeployments {
         failures.add(status.at());
       }
     }
-    return new Deployment.Progress(lastState, successes, failures);
+    return new Deployment.Progress(lastState, List.copyOf(successes), List.copyOf(failures));
   }
 }

@@ -121,7 +121,7 @@ public final class BranchStarts {
       mergesByBase.merge(request.latest().baseRef(), 1, Integer::sum);
     }
     statesByBranch
-        .computeIfAbsent(request.branch(), branch -> new ArrayList<>())
+        .computeIfAbsent(request.branch(), branch -> new ArrayList<>(request.states().size()))
         .addAll(request.states());
   }
 

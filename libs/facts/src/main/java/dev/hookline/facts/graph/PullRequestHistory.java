@@ -75,7 +75,8 @@ public record PullRequestHistory(
     Map<List<String>, Commit> landed = landedByBots(log);
     List<PullRequestHistory> requests = new ArrayList<>();
     for (PullRequest request : objects.all(PullRequest.class).toList()) {
-      List<PullRequestChange> ownStates = states.getOrDefault(request.number(), List.of());
+      List<PullRequestChange> ownStates =
+          List.copyOf(states.getOrDefault(request.number(), List.of()));
       Commit commit = landed.get(List.of(request.baseRef(), Long.toString(request.number())));
       requests.add(
           commit != null && request.state().equals("closed")

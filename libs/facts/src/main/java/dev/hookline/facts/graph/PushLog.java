@@ -44,7 +44,7 @@ public final class PushLog {
       }
       BranchPush push = listed.withFirstSeen(List.copyOf(firstSeen));
       pushes.add(push);
-      branches.computeIfAbsent(push.branch(), branch -> new ArrayList<>()).add(push);
+      branches.computeIfAbsent(push.branch(), branch -> new ArrayList<>(1)).add(push);
     }
     // The worker sends real parents without a push.
     objects
@@ -151,14 +151,14 @@ public final class PushLog {
         objects
             .all(Push.class)
             .filter(push -> !push.isTag() && !push.deleted())
-            .sorted(Comparator.comparing(push -> push.origin().eventId()))
+            .sorted(
+                Comparator.comparing(Push::pushedAt).thenComparing(push -> push.origin().eventId()))
             .toList();
     for (Push push : toBranches) {
       List<Commit> listed =
-          byEvent.getOrDefault(push.origin().eventId(), List.of()).stream()
-              .filter(commit -> !commit.sha().equals(push.beforeSha()))
-              .sorted(Comparator.comparingLong(Commit::position).thenComparing(Commit::sha))
-              .toList();
+          new ArrayList<>(byEvent.getOrDefault(push.origin().eventId(), List.of()));
+      listed.removeIf(commit -> commit.sha().equals(push.beforeSha()));
+      listed.sort(Comparator.comparingLong(Commit::position).thenComparing(Commit::sha));
       String after =
           push.afterSha().isEmpty() && !listed.isEmpty()
               ? listed.get(listed.size() - 1).sha()
@@ -175,7 +175,7 @@ public final class PushLog {
                 push.forced(),
                 push.onDefaultBranch(),
                 isByBot.test(push),
-                listed,
+                List.copyOf(listed),
                 List.of()));
       }
     }

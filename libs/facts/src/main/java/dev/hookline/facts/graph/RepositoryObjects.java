@@ -1,6 +1,9 @@
 package dev.hookline.facts.graph;
 
+import dev.hookline.model.Commit;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
 import dev.hookline.model.Push;
 import dev.hookline.model.Repository;
 import java.util.ArrayList;
@@ -8,10 +11,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The objects of one repository, by type. */
 public final class RepositoryObjects {
+  /** The provider's types that {@link History} is derived from. */
+  private static final List<Class<?>> HISTORY_TYPES =
+      List.of(Push.class, Commit.class, PullRequest.class, PullRequestChange.class);
+
   private final String source;
   private final long id;
   private final Map<Class<?>, List<ModelObject>> byType = new HashMap<>();
@@ -35,6 +43,25 @@ public final class RepositoryObjects {
       return;
     }
     byType.computeIfAbsent(object.getClass(), type -> new ArrayList<>()).add(object);
+  }
+
+  /** Returns whether all that {@link History} is derived from is equal, and in the same order. */
+  public boolean hasSameHistoryAs(RepositoryObjects other) {
+    return source.equals(other.source)
+        && id == other.id
+        && name.equals(other.name)
+        && defaultBranch.equals(other.defaultBranch)
+        && fromGit.equals(other.fromGit)
+        && HISTORY_TYPES.stream()
+            .allMatch(type -> Objects.equals(byType.get(type), other.byType.get(type)));
+  }
+
+  /**
+   * Takes over the newer objects of a repository with {@link #hasSameHistoryAs the same history}.
+   */
+  public void replaceWith(RepositoryObjects newer) {
+    byType.clear();
+    byType.putAll(newer.byType);
   }
 
   CloneObjects readClone() {

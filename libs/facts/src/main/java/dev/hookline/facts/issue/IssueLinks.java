@@ -6,12 +6,15 @@ import dev.hookline.model.Commit;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.Repository;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the issues that a pull request or a direct commit is for. */
@@ -41,37 +44,40 @@ public final class IssueLinks {
    * @param request null for a direct commit
    */
   public List<String> of(String repository, @Nullable PullRequest request, List<Commit> commits) {
-    List<Mentions> messages = commits.stream().map(Commit::mentions).toList();
-    List<Mentions> description = Stream.ofNullable(request).map(PullRequest::mentions).toList();
-    List<String> keys =
-        Stream.concat(Stream.ofNullable(request).flatMap(this::inTitleAndBranch), keysOf(messages))
-            .toList();
-    Stream<String> closed =
-        Stream.concat(description.stream(), messages.stream())
-            .flatMap(mentions -> mentions.closedIssues().stream())
-            .map(reference -> resolve(repository, reference));
+    Set<String> keys = new LinkedHashSet<>();
+    Mentions description = request == null ? Mentions.NONE : request.mentions();
+    if (request != null) {
+      addKeys(Mentions.findIssueKeys(request.title()), keys);
+      addKeys(wordsInBranch(request.headRef()), keys);
+    }
+    commits.forEach(commit -> addKeys(commit.mentions().issueKeys(), keys));
     // A description also names related work, so it counts only if nothing else has a key.
-    return Stream.concat(keys.isEmpty() ? keysOf(description) : keys.stream(), closed)
-        .distinct()
-        .limit(Mentions.MAX_ENTRIES)
-        .sorted()
-        .toList();
+    if (keys.isEmpty()) {
+      addKeys(description.issueKeys(), keys);
+    }
+    Consumer<String> addClosed = reference -> keys.add(resolve(repository, reference));
+    description.closedIssues().forEach(addClosed);
+    commits.forEach(commit -> commit.mentions().closedIssues().forEach(addClosed));
+    return keys.isEmpty() ? List.of() : keys.stream().limit(Mentions.MAX_ENTRIES).sorted().toList();
   }
 
-  private Stream<String> keysOf(List<Mentions> texts) {
-    return texts.stream().flatMap(text -> text.issueKeys().stream()).filter(this::isKey);
+  private void addKeys(List<String> words, Set<String> keys) {
+    for (String word : words) {
+      if (isKey(word)) {
+        keys.add(word);
+      }
+    }
   }
 
   /** A key in lower case counts only for a known project, because patch-1 has the same form. */
-  private Stream<String> inTitleAndBranch(PullRequest request) {
-    String branch = request.headRef();
-    return Stream.concat(
-        Mentions.findIssueKeys(request.title()).stream().filter(this::isKey),
-        KEY_IN_BRANCH
-            .matcher(projects.isEmpty() ? branch : branch.toUpperCase(Locale.ROOT))
-            .results()
-            .map(match -> match.group(1))
-            .filter(this::isKey));
+  private List<String> wordsInBranch(String branch) {
+    Matcher matcher =
+        KEY_IN_BRANCH.matcher(projects.isEmpty() ? branch : branch.toUpperCase(Locale.ROOT));
+    List<String> words = new ArrayList<>();
+    while (matcher.find()) {
+      words.add(matcher.group(1));
+    }
+    return words;
   }
 
   /** Without events from Jira, each word of the right form is a key, unless it names a standard. */

@@ -49,11 +49,13 @@ public final class ReadyTime {
 
   /** Returns for how many seconds the pull request was ready before a time. */
   long secondsUntil(Instant at) {
-    return spans.stream()
-        .filter(span -> span.from().isBefore(at))
-        .mapToLong(
-            span -> Timeline.min(span.until(), at).getEpochSecond() - span.from().getEpochSecond())
-        .sum();
+    long seconds = 0;
+    for (Span span : spans) {
+      if (span.from().isBefore(at)) {
+        seconds += Timeline.min(span.until(), at).getEpochSecond() - span.from().getEpochSecond();
+      }
+    }
+    return seconds;
   }
 
   private static boolean wasOpenedAsDraft(PullRequestHistory request) {
