@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The objects of all repositories whose id is the name of a deployment in a correction. {@link
- * dev.hookline.facts.CorrectionScopes} needs them.
+ * dev.hookline.facts.scope.CorrectionScopes} needs them.
  */
 record CorrectedObjects(Map<Class<?>, List<? extends ModelObject>> byType) {
 

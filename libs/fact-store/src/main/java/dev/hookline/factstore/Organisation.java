@@ -1,11 +1,11 @@
 package dev.hookline.factstore;
 
-import dev.hookline.facts.CorrectionScopes;
-import dev.hookline.facts.Scopes;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.RepositoryNames;
+import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.people.People;
+import dev.hookline.facts.scope.CorrectionScopes;
 import dev.hookline.factstore.Inserts.Touch;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
@@ -123,7 +123,7 @@ final class Organisation {
         shared.put(type.type(), reader.read(type.type(), "true"));
       }
     }
-    shared.put(Incident.class, MergedIncidents.resolve(shared(Incident.class)));
+    shared.put(Incident.class, MergedIncidents.resolveAll(shared(Incident.class)));
     if (all || tables.contains("issues")) {
       // This finds more than the incidents. The rules decide.
       String condition =
@@ -143,14 +143,16 @@ final class Organisation {
   }
 
   private void route() {
-    Scopes scopes = Scopes.of(catalog, repositoryNames(), shared(DeploymentReport.class));
+    ServiceDirectory directory =
+        new ServiceDirectory(catalog, repositoryNames(), shared(DeploymentReport.class));
     List<ModelObject> named = new ArrayList<>();
     shared.values().forEach(named::addAll);
     corrected.byType().values().forEach(named::addAll);
-    CorrectionScopes corrections = new CorrectionScopes(catalog, scopes, named);
+    CorrectionScopes corrections = new CorrectionScopes(directory, named);
     deliveryCatalog = corrections.catalog();
     for (Unit unit : units.values()) {
-      String scope = DELIVERY + scopes.ofRepository(unit.source(), unit.repoId());
+      String scope =
+          DELIVERY + directory.scopeOf(ServiceDirectory.key(unit.source(), unit.repoId()));
       Repository repository = repositories.get(unit);
       deliveryScopes.put(unit, scope);
       plan(scope).units().put(unit, repository == null ? "" : repository.defaultBranch());

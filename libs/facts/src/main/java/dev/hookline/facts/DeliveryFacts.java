@@ -69,8 +69,8 @@ public record DeliveryFacts(
    * Applies the delivery rules, and passes each row to {@code rows}. The tables are interleaved.
    * The rows depend neither on the order of the objects nor on the memo.
    *
-   * @param objects the newest state of each object of one or more {@link Scopes scopes}, and every
-   *     {@link Repository} of the organisation. Objects that no rule needs are ignored.
+   * @param objects the newest state of each object of one or more scopes, and every repository of
+   *     the organisation. Objects that no rule needs are ignored.
    * @param memo what earlier calls for the same scope have left
    */
   public static void compute(
@@ -80,7 +80,17 @@ public record DeliveryFacts(
       Collection<? extends ModelObject> objects,
       DeliveryMemo memo,
       Consumer<Fact> rows) {
-    ScopeObjects input = new ScopeObjects(catalog, objects);
+    compute(org, catalog, people, ScopeObjects.ofOrganisation(catalog, objects), memo, rows);
+  }
+
+  /** Applies the delivery rules to one scope, and passes each row to {@code rows}. */
+  public static void compute(
+      String org,
+      Catalog catalog,
+      People people,
+      ScopeObjects input,
+      DeliveryMemo memo,
+      Consumer<Fact> rows) {
     Map<String, Changes> changesByRepository = memo.update(input.repositories(), catalog, people);
     Services services = new Services(catalog, input.directory(), changesByRepository);
     Map<String, List<Service>> servicesByRepository = services.assign(input.reports());
@@ -131,8 +141,8 @@ public record DeliveryFacts(
 
   /**
    * Returns a row for the repository of a service, and for each of its Jira projects. A service
-   * without activity gets no row: each scope knows all repositories, so that service may belong to
-   * another scope.
+   * without activity gets no row: it may belong to another scope, from which a correction moved an
+   * incident.
    */
   private static Stream<ServiceFact> serviceRows(
       String org, Service service, ServiceDirectory directory) {
@@ -148,14 +158,12 @@ public record DeliveryFacts(
         Stream.of(
             new ServiceFact(
                 org, service.name(), repository.source(), repository.id(), repository.name())),
-        directory.repositories().values().stream()
-            .filter(
-                project ->
-                    project.origin().source().equals("jira") && service.hasProject(project.name()))
+        service.projects().stream()
+            .flatMap(key -> directory.repositoryNames().projectsCalled(key).entrySet().stream())
             .map(
                 project ->
                     new ServiceFact(
-                        org, service.name(), "jira", project.repoId(), project.name())));
+                        org, service.name(), "jira", project.getKey(), project.getValue())));
   }
 
   /** Returns the rows of all tables. */

@@ -8,93 +8,104 @@ import dev.hookline.facts.failure.Suspects;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.issue.IssueFacts;
 import dev.hookline.facts.row.IssueFact;
-import dev.hookline.model.Commit;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
-import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.PullRequest;
-import dev.hookline.model.PullRequestChange;
-import dev.hookline.model.Push;
-import dev.hookline.model.Release;
 import dev.hookline.model.Repository;
-import dev.hookline.model.Review;
-import dev.hookline.model.Tag;
-import dev.hookline.model.WorkflowJob;
-import dev.hookline.model.WorkflowRun;
+import dev.hookline.model.TeamChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The input of the delivery rules, grouped by repository. */
-final class ScopeObjects {
+public final class ScopeObjects {
+  private static final Set<Class<?>> WITHOUT_REPOSITORY =
+      Set.of(
+          DeploymentReport.class,
+          Incident.class,
+          IncidentReport.class,
+          Issue.class,
+          IssueTransition.class,
+          Account.class,
+          TeamChange.class);
+
   private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
   private final Catalog catalog;
   private final ServiceDirectory directory;
+  private final List<IncidentCandidate> incidents;
 
-  ScopeObjects(Catalog catalog, Collection<? extends ModelObject> objects) {
+  /**
+   * Groups the objects of a scope.
+   *
+   * @param keys the scope's repositories, also those without objects
+   */
+  public ScopeObjects(
+      Catalog catalog,
+      ServiceDirectory directory,
+      Collection<String> keys,
+      Collection<? extends ModelObject> objects) {
     this.catalog = catalog;
+    this.directory = directory;
     repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
-    objects.stream().filter(object -> repoIdOf(object) == null).forEach(withoutRepository::add);
-    List<Repository> repositoryNames =
-        objects.stream().filter(Repository.class::isInstance).map(Repository.class::cast).toList();
-    directory = new ServiceDirectory(catalog, repositoryNames, reports());
-    for (Map.Entry<String, Repository> entry : directory.repositories().entrySet()) {
-      Repository newest = entry.getValue();
-      if (directory.originalOf(entry.getKey()).equals(entry.getKey())) {
-        repository(newest.origin().source(), newest.repoId()).add(newest);
-      }
-    }
+    keys.forEach(this::addRepository);
+    Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
     for (ModelObject object : objects) {
-      Long repoId = repoIdOf(object);
-      if (repoId != null && !(object instanceof Repository)) {
-        repository(object.origin().source(), repoId).add(object);
+      if (WITHOUT_REPOSITORY.contains(object.getClass())) {
+        withoutRepository.add(object);
+      } else if (!(object instanceof Repository)) {
+        byKey.computeIfAbsent(RepositoryKey.of(object), this::repository).add(object);
       }
     }
-  }
-
-  private RepositoryObjects repository(String source, long repoId) {
-    return repositories.computeIfAbsent(
-        directory.originalOf(ServiceDirectory.key(source, repoId)),
-        key -> new RepositoryObjects(source, repoId));
-  }
-
-  /** Returns the repository of an object; null for incidents, reports, issues and people. */
-  static @Nullable Long repoIdOf(ModelObject object) {
-    if (object instanceof Commit commit) {
-      return commit.repoId();
-    } else if (object instanceof Push push) {
-      return push.repoId();
-    } else if (object instanceof PullRequestChange change) {
-      return change.repoId();
-    } else if (object instanceof PullRequest request) {
-      return request.repoId();
-    } else if (object instanceof Review review) {
-      return review.repoId();
-    } else if (object instanceof DeploymentStatus status) {
-      return status.repoId();
-    } else if (object instanceof WorkflowRun run) {
-      return run.repoId();
-    } else if (object instanceof WorkflowJob job) {
-      return job.repoId();
-    } else if (object instanceof Release release) {
-      return release.repoId();
-    } else if (object instanceof Tag tag) {
-      return tag.repoId();
-    } else if (object instanceof Repository repository) {
-      return repository.repoId();
+    incidents = findIncidents();
+    // A correction can move an incident here. Its row still names the services of its own scope.
+    for (Suspects suspects :
+        incidents.stream().map(IncidentCandidate::suspects).distinct().toList()) {
+      addRepository(suspects.repository());
+      suspects.services().forEach(name -> addRepository(directory.repositoryOfService(name)));
     }
-    return null;
+  }
+
+  /** Takes the objects of a whole organisation as one scope. */
+  static ScopeObjects ofOrganisation(Catalog catalog, Collection<? extends ModelObject> objects) {
+    ServiceDirectory directory =
+        new ServiceDirectory(
+            catalog, only(Repository.class, objects), only(DeploymentReport.class, objects));
+    return new ScopeObjects(
+        catalog, directory, directory.repositoryNames().all().keySet(), objects);
+  }
+
+  private static <T> List<T> only(Class<T> type, Collection<? extends ModelObject> objects) {
+    return objects.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Adds a repository that an event has named. A Jira project has no code and no services. */
+  private void addRepository(String key) {
+    String original = directory.originalOf(key);
+    Repository newest = directory.repositoryNames().withKey(original);
+    if (newest != null
+        && !newest.origin().source().equals("jira")
+        && !repositories.containsKey(original)) {
+      repository(RepositoryKey.of(newest)).add(newest);
+    }
+  }
+
+  private RepositoryObjects repository(RepositoryKey key) {
+    return repositories.computeIfAbsent(
+        directory.originalOf(key.text()),
+        unused -> new RepositoryObjects(key.source(), key.repoId()));
   }
 
   /** Returns the objects by the key of their repository, with an empty unknown repository. */
@@ -112,9 +123,13 @@ final class ScopeObjects {
 
   /** Returns the incidents of all sources, oldest first. */
   List<IncidentCandidate> incidentCandidates() {
+    return incidents;
+  }
+
+  private List<IncidentCandidate> findIncidents() {
     List<IncidentCandidate> candidates = incidentsFromIssues();
     for (Incident incident :
-        MergedIncidents.resolve(withoutRepository.all(Incident.class).toList())) {
+        MergedIncidents.resolveAll(withoutRepository.all(Incident.class).toList())) {
       candidates.add(
           IncidentCandidate.of(incident, Suspects.ofService(incident.service(), directory)));
     }

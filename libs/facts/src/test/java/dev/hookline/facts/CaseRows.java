@@ -10,19 +10,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.facts.TestObjects.Delivery;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.ci.CiFacts;
+import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.issue.IssueFacts;
-import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.ChangeFact;
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.PullRequestFact;
-import dev.hookline.model.Account;
-import dev.hookline.model.DeploymentReport;
+import dev.hookline.facts.scope.ScopeRouter;
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Repository;
-import dev.hookline.model.TeamChange;
 import dev.hookline.model.WorkflowJob;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.model.WorkflowTransition;
@@ -117,23 +115,13 @@ record CaseRows(List<Fact> facts) {
 
   /** Computes scope by scope, as the fact store does. */
   static List<Fact> compute(Catalog catalog, List<ModelObject> objects) {
-    People people =
-        People.of(catalog, only(Account.class, objects), only(TeamChange.class, objects));
-    List<Repository> repositories = only(Repository.class, objects);
-    Scopes scopes = Scopes.of(catalog, repositories, only(DeploymentReport.class, objects));
-    CorrectionScopes corrections = new CorrectionScopes(catalog, scopes, objects);
+    ScopeRouter router = new ScopeRouter(ORG, catalog);
+    router.apply(List.of(), objects, TestScopes.keysOf(objects));
     List<Fact> facts = new ArrayList<>();
-    for (String scope : scopes.all()) {
-      List<ModelObject> input =
-          objects.stream()
-              .filter(
-                  one ->
-                      one instanceof Repository
-                          || one instanceof IssueTransition
-                          || corrections.scopeOf(one).equals(scope))
-              .toList();
-      facts.addAll(DeliveryFacts.compute(ORG, corrections.catalog(), people, input).all());
-      scopes.repositories(scope).forEach(one -> facts.addAll(issuesAndRuns(catalog, one, objects)));
+    router.scopes().forEach(scope -> facts.addAll(TestScopes.compute(router, scope, objects)));
+    for (Repository repository :
+        new RepositoryNames(only(Repository.class, objects)).all().values()) {
+      facts.addAll(issuesAndRuns(catalog, repository, objects));
     }
     return facts;
   }

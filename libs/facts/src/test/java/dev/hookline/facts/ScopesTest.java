@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.IncidentFact;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.facts.scope.ScopeRouter;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -47,21 +50,19 @@ class ScopesTest {
           deployed("d3", "mainframe", "", "success"),
           deployed("d4", "web", "", "void"),
           deployed("d5", "app", "", "success"));
-  private static final Scopes SCOPES = Scopes.of(CATALOG, REPOSITORIES, REPORTS);
 
   @Test
   void tiesRepositoriesByManifestsAndByJiraProject() {
-    assertThat(REPOSITORIES)
-        .extracting(SCOPES::ofObject)
+    assertThat(REPOSITORIES.stream().map(RepositoryKey::of).map(router(REPORTS)::scopeOf))
         .containsExactly("github:1", "github:1", "github:3", "github:3", "github:5", "jira:6");
   }
 
   @Test
   void routesAnIssueByLabelThenProjectThenRepository() {
-    assertThat(SCOPES.ofObject(issue("jira", 6, "Orders"))).isEqualTo("github:1");
-    assertThat(SCOPES.ofObject(issue("jira", 6, "urgent"))).isEqualTo("github:3");
-    assertThat(SCOPES.ofObject(issue("github", 5, "urgent"))).isEqualTo("github:5");
-    assertThat(SCOPES.ofObject(issue("jira", 7, "urgent"))).isEqualTo(Scopes.UNMATCHED);
+    assertThat(scopesChangedBy(issue("jira", 6, "Orders"))).containsExactly("github:1");
+    assertThat(scopesChangedBy(issue("jira", 6, "urgent"))).containsExactly("github:3");
+    assertThat(scopesChangedBy(issue("github", 5, "urgent"))).containsExactly("github:5");
+    assertThat(scopesChangedBy(issue("jira", 7, "urgent"))).containsExactly("");
   }
 
   @Test
@@ -77,14 +78,7 @@ class ScopesTest {
 
     DeliveryFacts whole = compute(routed.stream());
 
-    assertThat(
-            SCOPES.all().stream()
-                .flatMap(
-                    scope ->
-                        compute(routed.stream().filter(one -> SCOPES.ofObject(one).equals(scope)))
-                            .all()
-                            .stream()))
-        .containsExactlyInAnyOrderElementsOf(whole.all());
+    assertThat(scopeByScope(routed)).containsExactlyInAnyOrderElementsOf(whole.all());
     assertThat(whole.deployments())
         .extracting(
             DeploymentFact::service,
@@ -106,16 +100,37 @@ class ScopesTest {
   @Test
   void aMergedIncidentEndsWithItsTargetInAnotherScope() {
     Instant end = NOON.plusSeconds(600);
-    List<Incident> incidents =
-        MergedIncidents.resolve(
-            List.of(
-                new Incident(
-                    from("pagerduty"), "P1", 1, "orders", "", "high", NOON, NOON, "P2", ""),
-                new Incident(from("pagerduty"), "P2", 2, "app", "", "high", NOON, end, "", "")));
+    List<ModelObject> routed =
+        List.of(
+            REPORTS.get(0),
+            new Incident(from("pagerduty"), "P1", 1, "orders", "", "high", NOON, NOON, "P2", ""),
+            new Incident(from("pagerduty"), "P2", 2, "app", "", "high", NOON, end, "", ""));
 
-    assertThat(compute(Stream.of(REPORTS.get(0), incidents.get(0))).deployments())
+    assertThat(
+            scopeByScope(routed)
+                .filter(DeploymentFact.class::isInstance)
+                .map(DeploymentFact.class::cast))
         .extracting(row -> row.stability().recoveredAt())
         .containsExactly(end);
+  }
+
+  private static ScopeRouter router(List<? extends ModelObject> routed) {
+    ScopeRouter router = new ScopeRouter("acme", CATALOG);
+    router.apply(
+        List.of(),
+        Stream.<ModelObject>concat(REPOSITORIES.stream(), routed.stream()).toList(),
+        List.of());
+    return router;
+  }
+
+  private static Set<String> scopesChangedBy(Issue issue) {
+    return router(REPORTS).apply(List.of(), List.of(issue), List.of()).scopes();
+  }
+
+  private static Stream<Fact> scopeByScope(List<ModelObject> routed) {
+    ScopeRouter router = router(routed);
+    return router.scopes().stream()
+        .flatMap(scope -> TestScopes.compute(router, scope, List.of()).stream());
   }
 
   private static DeliveryFacts compute(Stream<ModelObject> routed) {

@@ -25,9 +25,10 @@ final class DeploymentRules {
    *
    * @param services the catalog's services whose code or manifests are in it
    */
-  DeploymentRules(Catalog catalog, List<Catalog.Service> services, History history) {
+  DeploymentRules(
+      Catalog catalog, List<Catalog.Rule> rules, List<Catalog.Service> services, History history) {
     this.catalog = catalog;
-    this.rules = catalog.rulesFor(history.repository().name());
+    this.rules = rules;
     this.services = services;
     this.history = history;
     this.environments = new Environments(catalog.production(), services);

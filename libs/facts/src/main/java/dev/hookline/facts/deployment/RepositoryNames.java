@@ -4,16 +4,17 @@ import static dev.hookline.facts.deployment.ServiceDirectory.UNKNOWN;
 import static dev.hookline.facts.deployment.ServiceDirectory.lower;
 
 import dev.hookline.facts.graph.CloneObjects;
+import dev.hookline.facts.lookup.NameIndex;
 import dev.hookline.model.Repository;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a repository by any name that it has had. Names ignore case. A repository is known by its
@@ -23,11 +24,16 @@ import java.util.TreeMap;
  * the repository that had it last.
  */
 public final class RepositoryNames {
-  private final Map<String, Repository> newestByKey = new TreeMap<>();
-  private final Map<String, String> keyByName = new HashMap<>();
-  private final Map<String, Set<String>> keysByShortName = new HashMap<>();
-  private final Map<String, Set<String>> keysByFormerShortName = new HashMap<>();
-  private final Map<String, String> originalByClone = new HashMap<>();
+  private static final String ANY = "";
+
+  private final NameIndex<Repository> newestByKey =
+      new NameIndex<>("repository", newest -> List.of(newest.name(), newest.defaultBranch()));
+  private final NameIndex<String> keyByName = new NameIndex<>("full name");
+  private final NameIndex<Set<String>> keysByShortName = new NameIndex<>("short name");
+  private final NameIndex<Set<String>> keysByFormerShortName = new NameIndex<>("former name");
+  private final NameIndex<String> originalByClone = new NameIndex<>("clone");
+  private final NameIndex<Map<Long, String>> projectsByName = new NameIndex<>("project");
+  private final NameIndex<Boolean> hasProjects = new NameIndex<>("any project");
 
   /**
    * Indexes the repositories of an organisation.
@@ -44,21 +50,29 @@ public final class RepositoryNames {
             .toList();
     oldestFirst.forEach(repository -> newestByKey.put(keyOf(repository), repository));
     oldestFirst.stream()
-        .filter(repository -> !isClone(repository) && !repository.origin().source().equals("jira"))
+        .filter(repository -> !isClone(repository) && !isProject(repository))
         .filter(repository -> !repository.name().isEmpty())
         .sorted(Comparator.comparing(this::isNewest))
         .forEach(repository -> keyByName.put(lower(repository.name()), keyOf(repository)));
     // Of clones that share a name and have no provider, the lowest id stands for all.
-    newestByKey.values().stream()
+    all().values().stream()
         .filter(repository -> isClone(repository) && !repository.name().isEmpty())
         .sorted(Comparator.comparingLong(Repository::repoId))
         .forEach(this::addClone);
-    keyByName.forEach(this::addShortName);
+    keyByName.all().forEach(this::addShortName);
+    all().values().stream().filter(RepositoryNames::isProject).forEach(this::addProject);
+  }
+
+  private void addProject(Repository project) {
+    hasProjects.put(ANY, true);
+    projectsByName
+        .computeIfAbsent(lower(project.name()), name -> new TreeMap<>())
+        .put(project.repoId(), project.name());
   }
 
   private void addClone(Repository clone) {
-    String original = keyByName.putIfAbsent(lower(clone.name()), keyOf(clone));
-    if (original != null) {
+    String original = keyByName.computeIfAbsent(lower(clone.name()), name -> keyOf(clone));
+    if (!original.equals(keyOf(clone))) {
       originalByClone.put(keyOf(clone), original);
     }
   }
@@ -70,9 +84,45 @@ public final class RepositoryNames {
         .add(key);
   }
 
-  /** Returns the newest state of all repositories and Jira projects, by key. */
-  Map<String, Repository> all() {
-    return Collections.unmodifiableMap(newestByKey);
+  /** Returns the newest state of all repositories and Jira projects by key. Notes no lookup. */
+  public Map<String, Repository> all() {
+    return newestByKey.all();
+  }
+
+  /** Returns the newest state of a repository or Jira project, or null. */
+  public @Nullable Repository withKey(String key) {
+    return newestByKey.get(key);
+  }
+
+  /** Returns whether any event came from a Jira project. */
+  public boolean hasProjects() {
+    return hasProjects.getOrDefault(ANY, false);
+  }
+
+  /** Returns the Jira projects with a name: each project's own spelling, by its id. */
+  public Map<Long, String> projectsCalled(String name) {
+    return projectsByName.getOrDefault(lower(name), Map.of());
+  }
+
+  /** Returns whether an object has its repository's newest name, and that name means no other. */
+  public boolean isCurrent(Repository repository) {
+    Repository newest = withKey(keyOf(repository));
+    String owner = withName(repository.name());
+    return newest != null
+        && newest.name().equals(repository.name())
+        && (owner.equals(keyOf(repository)) || owner.equals(UNKNOWN));
+  }
+
+  /** Returns the indexes from which all answers come. */
+  public List<NameIndex<?>> indexes() {
+    return List.of(
+        newestByKey,
+        keyByName,
+        keysByShortName,
+        keysByFormerShortName,
+        originalByClone,
+        projectsByName,
+        hasProjects);
   }
 
   /** Returns the key under which a repository counts. A clone gets the key of its original. */
@@ -103,6 +153,10 @@ public final class RepositoryNames {
 
   private boolean isNewest(Repository repository) {
     return repository.equals(newestByKey.get(keyOf(repository)));
+  }
+
+  private static boolean isProject(Repository repository) {
+    return repository.origin().source().equals("jira");
   }
 
   private static boolean isClone(Repository repository) {

@@ -32,7 +32,8 @@ public final class Service {
         Stream.concat(Stream.of(name), entries.stream().map(Catalog.Service::name))
             .map(ServiceDirectory::lower)
             .collect(Collectors.toSet());
-    this.projects = entries.stream().map(Catalog.Service::project).toList();
+    this.projects =
+        entries.stream().map(Catalog.Service::project).filter(key -> !key.isEmpty()).toList();
     this.directories =
         entries.stream().anyMatch(entry -> entry.paths().isEmpty())
             ? List.of()
@@ -50,9 +51,9 @@ public final class Service {
     return names.contains(ServiceDirectory.lower(serviceName));
   }
 
-  /** Returns whether the catalog gives it the Jira project with this key. Ignores case. */
-  public boolean hasProject(String key) {
-    return !key.isEmpty() && projects.stream().anyMatch(key::equalsIgnoreCase);
+  /** Returns the keys of the Jira projects that the catalog gives it. */
+  public List<String> projects() {
+    return projects;
   }
 
   /** Returns the key of a deployment of this service: 16 hex digits, unique in the organisation. */

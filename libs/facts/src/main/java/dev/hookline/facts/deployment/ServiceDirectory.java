@@ -1,8 +1,10 @@
 package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.lookup.NameIndex;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Repository;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,29 +24,55 @@ public final class ServiceDirectory {
   /** The key of the unknown repository, and its scope. */
   public static final String UNKNOWN = "";
 
+  private final Catalog writtenCatalog;
   private final Catalog catalog;
   private final RepositoryNames names;
-  private final Map<String, List<String>> catalogServicesByName = new ConcurrentHashMap<>();
-  private final Map<String, String> keyByCatalogService = new HashMap<>();
-  private final Map<String, String> keyByReportedService = new HashMap<>();
-  private final Map<String, String> namedKeyByService = new HashMap<>();
-  private final Map<String, String> manifestsByService = new HashMap<>();
+
+  /** A cache that depends only on the catalog. Later versions of the directory share it. */
+  private final Map<String, List<String>> catalogServicesByName;
+
+  private final NameIndex<String> keyByCatalogService = new NameIndex<>("catalog service");
+  private final NameIndex<String> keyByReportedService = new NameIndex<>("reported service");
+  private final NameIndex<String> namedKeyByService = new NameIndex<>("reported repository");
+  private final NameIndex<String> manifestsByService = new NameIndex<>("manifests");
+  private final NameIndex<List<Catalog.Service>> servicesByKey = new NameIndex<>("services");
+  private final NameIndex<List<Catalog.Service>> servicesByManifests = new NameIndex<>("deploys");
+  private final NameIndex<List<Catalog.Rule>> rulesByName = new NameIndex<>("rules");
 
   /** Each tied repository points to a repository of its scope with a lower key (union-find). */
-  private final Map<String, String> parents = new HashMap<>();
+  private final NameIndex<String> parents = new NameIndex<>("parent");
 
   /**
    * Indexes the repositories of an organisation, and the services that the API reports.
    *
    * @param repositories one object for each name that a repository has had
+   * @param reports one report for each pair of service and repository is enough
    */
   public ServiceDirectory(
       Catalog catalog, Collection<Repository> repositories, Collection<DeploymentReport> reports) {
-    this.catalog = catalog;
-    this.names = new RepositoryNames(repositories);
+    this(catalog, new RepositoryNames(repositories), reports, new ConcurrentHashMap<>());
+  }
+
+  private ServiceDirectory(
+      Catalog writtenCatalog,
+      RepositoryNames names,
+      Collection<DeploymentReport> reports,
+      Map<String, List<String>> catalogServicesByName) {
+    this.writtenCatalog = writtenCatalog;
+    this.catalog = writtenCatalog.withRepositoryNames(names::currentName);
+    this.names = names;
+    this.catalogServicesByName = catalogServicesByName;
+    for (Catalog.Rule rule : catalog.deployments()) {
+      rulesByName.computeIfAbsent(lower(rule.repository()), name -> new ArrayList<>()).add(rule);
+    }
     addCatalogServices();
     addReportedServices(
         reports.stream().filter(report -> !report.status().equals("void")).toList());
+  }
+
+  /** Returns a directory of the same catalog with other repositories and reports. */
+  public ServiceDirectory with(RepositoryNames newNames, Collection<DeploymentReport> reports) {
+    return new ServiceDirectory(writtenCatalog, newNames, reports, catalogServicesByName);
   }
 
   private void addCatalogServices() {
@@ -52,10 +80,13 @@ public final class ServiceDirectory {
     for (Catalog.Service service : catalog.services()) {
       String key = withName(service.repository());
       keyByCatalogService.put(lower(service.name()), key);
+      servicesByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(service);
       Catalog.DeployedFrom manifests = service.deployedFrom();
       if (manifests != null) {
-        join(key, withName(manifests.repository()));
-        manifestsByService.put(lower(service.name()), withName(manifests.repository()));
+        String manifestsKey = withName(manifests.repository());
+        join(key, manifestsKey);
+        manifestsByService.put(lower(service.name()), manifestsKey);
+        servicesByManifests.computeIfAbsent(manifestsKey, unused -> new ArrayList<>()).add(service);
       }
       if (!service.project().isEmpty()) {
         keyByProject.merge(lower(service.project()), key, this::join);
@@ -91,14 +122,49 @@ public final class ServiceDirectory {
     return names;
   }
 
-  /** Returns all repositories and Jira projects by key. */
-  public Map<String, Repository> repositories() {
-    return names.all();
+  /** Returns the catalog with the current names of its repositories. Notes no lookup. */
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  /** Returns the indexes from which all answers come, beside those of {@link #repositoryNames}. */
+  public List<NameIndex<?>> indexes() {
+    return List.of(
+        keyByCatalogService,
+        keyByReportedService,
+        namedKeyByService,
+        manifestsByService,
+        servicesByKey,
+        servicesByManifests,
+        rulesByName,
+        parents);
+  }
+
+  /** Returns {@link Catalog#rulesFor} the current name of a repository. */
+  public List<Catalog.Rule> rulesFor(String repository) {
+    List<Catalog.Rule> rules = rulesByName.get(lower(repository));
+    return rules != null ? rules : rulesByName.getOrDefault("", List.of(Catalog.Rule.DEFAULT));
+  }
+
+  /** Returns the catalog's services whose code is in a repository. */
+  public List<Catalog.Service> servicesIn(String key) {
+    return servicesByKey.getOrDefault(key, List.of());
+  }
+
+  /** Returns the catalog's services whose manifests are in a repository. */
+  List<Catalog.Service> servicesDeployedFrom(String key) {
+    return servicesByManifests.getOrDefault(key, List.of());
+  }
+
+  /** Returns the repository of the catalog's service, or else the repository with this name. */
+  public String repositoryOfService(String service) {
+    String key = keyByCatalogService.getOrDefault(lower(service), UNKNOWN);
+    return key.equals(UNKNOWN) ? withName(service) : key;
   }
 
   /** Returns the newest name of a repository or Jira project; empty if it is not known. */
   public String repositoryName(String source, long repoId) {
-    Repository repository = repositories().get(key(source, repoId));
+    Repository repository = names.withKey(key(source, repoId));
     return repository == null ? "" : repository.name();
   }
 
@@ -110,8 +176,8 @@ public final class ServiceDirectory {
   /** Returns the scope of a repository: the lowest key among all repositories tied to it. */
   public String scopeOf(String key) {
     String root = originalOf(key);
-    while (parents.containsKey(root)) {
-      root = parents.get(root);
+    for (String parent = root; parent != null; parent = parents.get(root)) {
+      root = parent;
     }
     return root;
   }
@@ -132,8 +198,8 @@ public final class ServiceDirectory {
   public List<String> servicesCalled(String name) {
     List<String> listed = catalogServicesCalled(name);
     boolean isOnlyReported =
-        keyByReportedService.containsKey(lower(name))
-            && !keyByCatalogService.containsKey(lower(name));
+        keyByReportedService.get(lower(name)) != null
+            && keyByCatalogService.get(lower(name)) == null;
     return listed.isEmpty() && isOnlyReported ? List.of(name) : listed;
   }
 
@@ -155,7 +221,8 @@ public final class ServiceDirectory {
                 .toList());
   }
 
-  String withName(String fullName) {
+  /** Returns the repository with this full name, or {@link #UNKNOWN}. */
+  public String withName(String fullName) {
     return names.withName(fullName);
   }
 

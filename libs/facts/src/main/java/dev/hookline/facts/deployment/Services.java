@@ -37,25 +37,28 @@ public final class Services {
    * @param repositories by key, with {@link ServiceDirectory#UNKNOWN}
    */
   public Services(Catalog catalog, ServiceDirectory directory, Map<String, Changes> repositories) {
-    this.catalog = catalog.withRepositoryNames(directory.repositoryNames()::currentName);
+    this.catalog = catalog;
     this.directory = directory;
     this.repositories = repositories;
   }
 
   /** Returns whether a repository has the manifests from which services are deployed (GitOps). */
   public boolean hasManifests(String key) {
-    return catalog.services().stream().anyMatch(entry -> isDeployedFrom(entry, key));
+    return !key.equals(ServiceDirectory.UNKNOWN) && !directory.servicesDeployedFrom(key).isEmpty();
   }
 
-  private boolean isDeployedFrom(Catalog.Service entry, String key) {
-    Catalog.DeployedFrom deployedFrom = entry.deployedFrom();
-    return deployedFrom != null && directory.withName(deployedFrom.repository()).equals(key);
+  private DeploymentRules rulesOf(List<Catalog.Service> entries, History history) {
+    List<Catalog.Rule> rules = directory.rulesFor(history.repository().name());
+    return new DeploymentRules(catalog, rules, entries, history);
   }
 
-  private DeploymentRules rulesOf(String key, Changes changes) {
-    List<Catalog.Service> entries = new ArrayList<>(entriesOf(key));
-    catalog.services().stream().filter(entry -> isDeployedFrom(entry, key)).forEach(entries::add);
-    return new DeploymentRules(catalog, entries, changes.history());
+  private List<Deployment> find(String key, Changes changes, List<DeploymentReport> reports) {
+    if (key.equals(ServiceDirectory.UNKNOWN)) {
+      return List.of();
+    }
+    List<Catalog.Service> entries = new ArrayList<>(directory.servicesIn(key));
+    entries.addAll(directory.servicesDeployedFrom(key));
+    return rulesOf(entries, changes.history()).find(reports);
   }
 
   /** Returns the services of each repository by its key. */
@@ -68,7 +71,7 @@ public final class Services {
     repositories.forEach(
         (key, changes) ->
             deployments.put(
-                key, rulesOf(key, changes).find(reportsByRepository.getOrDefault(key, List.of()))));
+                key, find(key, changes, reportsByRepository.getOrDefault(key, List.of()))));
     Map<String, List<Service>> servicesByRepository = new TreeMap<>();
     repositories.forEach(
         (key, changes) -> {
@@ -80,14 +83,12 @@ public final class Services {
     return servicesByRepository;
   }
 
-  private List<Catalog.Service> entriesOf(String key) {
-    return catalog.services().stream()
-        .filter(entry -> directory.withName(entry.repository()).equals(key))
-        .toList();
-  }
-
   private List<Service> servicesOf(String key, Changes changes, List<DeploymentReport> reports) {
-    List<Catalog.Service> entries = entriesOf(key);
+    if (key.equals(ServiceDirectory.UNKNOWN) && reports.isEmpty()) {
+      // A lookup would make this scope depend on each repository that the catalog waits for.
+      return List.of();
+    }
+    List<Catalog.Service> entries = directory.servicesIn(key);
     boolean hasOnlyReports =
         !reports.isEmpty() && deployments.getOrDefault(key, List.of()).isEmpty();
     List<Listed> listed =
@@ -222,7 +223,7 @@ public final class Services {
       List<Catalog.Service> entries,
       Changes changes,
       List<Service> services) {
-    DeploymentRules rules = new DeploymentRules(catalog, entries, changes.history());
+    DeploymentRules rules = rulesOf(entries, changes.history());
     Map<String, Service> byName = new HashMap<>();
     services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
     NavigableSet<String> commits = new TreeSet<>();

@@ -3,27 +3,56 @@ package dev.hookline.facts.failure;
 import dev.hookline.model.Incident;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A merged incident ends with the incident that it was merged into, whatever its service. */
 public final class MergedIncidents {
 
   private static final int MAX_MERGES = 10;
 
-  private MergedIncidents() {}
+  private final Map<String, Incident> byId = new HashMap<>();
+  private final Map<String, Set<Incident>> byTargetId = new HashMap<>();
 
-  /**
-   * Gives each merged incident the resolution of its target, and drops the reference to it. Call it
-   * before incidents are split into scopes. A second call changes nothing.
-   */
-  public static List<Incident> resolve(Collection<Incident> incidents) {
-    Map<String, Incident> byId = new HashMap<>();
-    incidents.forEach(incident -> byId.put(incident.id(), incident));
-    return incidents.stream().map(incident -> resolve(incident, byId)).toList();
+  /** Resolves each incident among the others. A second call changes nothing. */
+  public static List<Incident> resolveAll(Collection<Incident> incidents) {
+    MergedIncidents merged = new MergedIncidents();
+    incidents.forEach(merged::add);
+    return incidents.stream().map(merged::resolve).toList();
   }
 
-  private static Incident resolve(Incident incident, Map<String, Incident> byId) {
+  /** Adds an incident, or a new version of it. */
+  public void add(Incident incident) {
+    byId.put(incident.id(), incident);
+    if (!incident.mergedInto().isEmpty()) {
+      byTargetId.computeIfAbsent(incident.mergedInto(), id -> new HashSet<>()).add(incident);
+    }
+  }
+
+  /** Removes this version of an incident. */
+  public void remove(Incident incident) {
+    byId.remove(incident.id(), incident);
+    byTargetId.getOrDefault(incident.mergedInto(), new HashSet<>()).remove(incident);
+  }
+
+  /** Returns the incidents that were merged into an incident, directly or through others. */
+  public Set<Incident> mergedInto(Incident target) {
+    Set<Incident> merged = new HashSet<>();
+    List<Incident> targets = List.of(target);
+    for (int i = 0; i < MAX_MERGES && !targets.isEmpty(); i++) {
+      targets =
+          targets.stream()
+              .flatMap(incident -> byTargetId.getOrDefault(incident.id(), Set.of()).stream())
+              .toList();
+      merged.addAll(targets);
+    }
+    return merged;
+  }
+
+  /** Gives a merged incident the resolution of its target, and drops the reference to it. */
+  public Incident resolve(Incident incident) {
     Incident target = incident;
     for (int i = 0; i < MAX_MERGES && target != null && !target.mergedInto().isEmpty(); i++) {
       target = byId.get(target.mergedInto());

@@ -12,7 +12,6 @@ import dev.hookline.model.Repository;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +56,7 @@ public record Suspects(
     }
     String key = ServiceDirectory.key(issue.origin().source(), issue.repoId());
     boolean isJira = issue.origin().source().equals("jira");
-    List<String> listed = listedFor(directory.repositories().get(key), catalog, directory);
+    List<String> listed = listedFor(directory.repositoryNames().withKey(key), catalog, directory);
     boolean hasAmbiguousName = servicesPerName.stream().anyMatch(services -> services.size() > 1);
     if (hasAmbiguousName && (listed.size() > 1 || (isJira && listed.isEmpty()))) {
       return AMBIGUOUS;
@@ -90,14 +89,12 @@ public record Suspects(
     if (home == null || home.name().isEmpty()) {
       return List.of();
     }
-    Function<Catalog.Service, String> homeOf =
+    Stream<Catalog.Service> services =
         home.origin().source().equals("jira")
-            ? Catalog.Service::project
-            : service -> directory.repositoryNames().currentName(service.repository());
-    return catalog.services().stream()
-        .filter(service -> homeOf.apply(service).equalsIgnoreCase(home.name()))
-        .map(Catalog.Service::name)
-        .toList();
+            ? catalog.services().stream()
+                .filter(service -> service.project().equalsIgnoreCase(home.name()))
+            : directory.servicesIn(directory.withName(home.name())).stream();
+    return services.map(Catalog.Service::name).toList();
   }
 
   /**

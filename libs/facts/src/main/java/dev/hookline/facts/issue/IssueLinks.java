@@ -1,11 +1,11 @@
 package dev.hookline.facts.issue;
 
 import dev.hookline.facts.catalog.CatalogDefaults;
+import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.model.Commit;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.PullRequest;
-import dev.hookline.model.Repository;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the issues that a pull request or a direct commit is for. */
@@ -24,17 +23,13 @@ public final class IssueLinks {
   private static final Pattern KEY_IN_BRANCH =
       Pattern.compile("(?<![A-Z0-9])(?=([A-Z][A-Z0-9_]{1,19}+-[1-9]\\d{0,9}+)(?![A-Z0-9]|\\.\\d))");
 
-  private final ServiceDirectory directory;
-  private final Set<String> projects;
+  private final RepositoryNames names;
+  private final boolean hasProjects;
 
   /** Takes the organisation's repositories and Jira projects. */
   public IssueLinks(ServiceDirectory directory) {
-    this.directory = directory;
-    this.projects =
-        directory.repositories().values().stream()
-            .filter(project -> project.origin().source().equals("jira"))
-            .map(Repository::name)
-            .collect(Collectors.toSet());
+    this.names = directory.repositoryNames();
+    this.hasProjects = names.hasProjects();
   }
 
   /**
@@ -71,8 +66,7 @@ public final class IssueLinks {
 
   /** A key in lower case counts only for a known project, because patch-1 has the same form. */
   private List<String> wordsInBranch(String branch) {
-    Matcher matcher =
-        KEY_IN_BRANCH.matcher(projects.isEmpty() ? branch : branch.toUpperCase(Locale.ROOT));
+    Matcher matcher = KEY_IN_BRANCH.matcher(hasProjects ? branch.toUpperCase(Locale.ROOT) : branch);
     List<String> words = new ArrayList<>();
     while (matcher.find()) {
       words.add(matcher.group(1));
@@ -83,9 +77,9 @@ public final class IssueLinks {
   /** Without events from Jira, each word of the right form is a key, unless it names a standard. */
   private boolean isKey(String word) {
     String project = word.substring(0, Math.max(0, word.lastIndexOf('-')));
-    return projects.isEmpty()
-        ? !CatalogDefaults.STANDARDS.contains(project)
-        : projects.contains(project);
+    return hasProjects
+        ? names.projectsCalled(project).containsValue(project)
+        : !CatalogDefaults.STANDARDS.contains(project);
   }
 
   /** GitLab allows shop#12 for another project of the same group. */
@@ -98,6 +92,6 @@ public final class IssueLinks {
     if (!name.contains("/")) {
       name = repository.substring(0, repository.lastIndexOf('/') + 1) + name;
     }
-    return directory.repositoryNames().currentName(name) + reference.substring(hashIndex);
+    return names.currentName(name) + reference.substring(hashIndex);
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.facts.people;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.CatalogDefaults;
+import dev.hookline.facts.lookup.NameIndex;
 import dev.hookline.model.Account;
 import dev.hookline.model.TeamChange;
 import java.time.Instant;
@@ -30,10 +31,15 @@ public final class People {
   private final Set<String> bots;
   private final Set<String> agents;
   private final Map<String, String> personByAccount = new HashMap<>();
-  private final Map<String, Identity> byId = new HashMap<>();
-  private final Map<String, Identity> byLogin = new HashMap<>();
   private final Map<String, Account> newestAccounts = new TreeMap<>();
-  private final Map<String, List<Membership>> membershipsByPerson = new TreeMap<>();
+  private final Map<String, Account> accountByLogin = new HashMap<>();
+  private final NameIndex<Identity> byId = new NameIndex<>("account");
+  private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
+
+  /** No fact shows which account has a login. So two accounts can share a login at no cost. */
+  private final NameIndex<Identity> byLogin =
+      new NameIndex<>(
+          "login", identity -> List.of(identity.login(), identity.kind(), spansOf(identity)));
 
   private People(Catalog catalog) {
     bots = Set.copyOf(catalog.bots());
@@ -70,7 +76,8 @@ public final class People {
   }
 
   /**
-   * Returns who has this login, such as a commit's author. Ignores case.
+   * Returns who has this login, such as a commit's author. Ignores case. Facts may use the login,
+   * the kind and the teams of the result, but not its person.
    *
    * @param markedAsBot whether the provider calls the account a bot; used if no account has the
    *     login
@@ -109,7 +116,26 @@ public final class People {
 
   /** Returns all memberships, sorted by person, team and time. */
   public List<Membership> memberships() {
-    return membershipsByPerson.values().stream().flatMap(List::stream).toList();
+    return new TreeMap<>(membershipsByPerson.all())
+        .values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns whether an account is the last account that used its login, or has no login. */
+  public boolean hasLogin(Account account) {
+    Account owner = accountByLogin.get(lower(account.origin().source() + ":" + account.login()));
+    return owner == null || owner.accountId().equals(account.accountId());
+  }
+
+  /** Returns the indexes from which all answers come. */
+  public List<NameIndex<?>> indexes() {
+    return List.of(byId, byLogin, membershipsByPerson);
+  }
+
+  /** Returns someone's memberships without the person. */
+  private List<Membership> spansOf(Identity identity) {
+    return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
+        .map(span -> new Membership(span.team(), "", span.from(), span.until()))
+        .toList();
   }
 
   /** Returns the person that the catalog means by a team's member: a person or an account. */
@@ -131,7 +157,9 @@ public final class People {
     byId.put(source + ":" + account.accountId(), identity);
     newestAccounts.put(source + ":" + account.accountId(), account);
     if (!account.login().isEmpty()) {
-      byLogin.put(lower(source + ":" + account.login()), identity);
+      String login = lower(source + ":" + account.login());
+      byLogin.put(login, identity);
+      accountByLogin.put(login, account);
     }
   }
 

@@ -1,0 +1,87 @@
+package dev.hookline.facts.lookup;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A map that all scopes of an organisation read. Each read is noted in the thread's {@link
+ * Lookups}, also if the name has no value. Its owner fills it once; it is then safe to share.
+ */
+public final class NameIndex<V> {
+  private final Map<String, V> values = new HashMap<>();
+  private final String label;
+  private final Function<V, ?> answerOf;
+
+  /** Creates an empty index. The label tells its names from the names of other indexes. */
+  public NameIndex(String label) {
+    this(label, value -> value);
+  }
+
+  /** Creates an empty index. {@code answerOf} returns the part of a value that facts depend on. */
+  public NameIndex(String label, Function<V, ?> answerOf) {
+    this.label = label;
+    this.answerOf = answerOf;
+  }
+
+  /** Returns the value of a name, or null. */
+  public @Nullable V get(String name) {
+    Lookups.note(hash(name));
+    return values.get(name);
+  }
+
+  /** Returns the value of a name, or else the fallback. */
+  public V getOrDefault(String name, V fallback) {
+    return Objects.requireNonNullElse(get(name), fallback);
+  }
+
+  /** Returns all entries, and notes no lookup. The computation of a scope must not call it. */
+  public Map<String, V> all() {
+    return Collections.unmodifiableMap(values);
+  }
+
+  /** Sets the value of a name. */
+  public void put(String name, V value) {
+    values.put(name, value);
+  }
+
+  /** Sets the value of a name, or combines the value with the existing value. */
+  public void merge(String name, V value, BinaryOperator<V> combine) {
+    values.merge(name, value, combine);
+  }
+
+  /** Returns the value of a name, after creating it if necessary. */
+  public V computeIfAbsent(String name, Function<String, V> create) {
+    return values.computeIfAbsent(name, create);
+  }
+
+  void forEachDifference(NameIndex<?> earlier, IntConsumer hashes) {
+    if (earlier == this) {
+      return;
+    }
+    for (String name : values.keySet()) {
+      if (!Objects.equals(answer(name), earlier.answer(name))) {
+        hashes.accept(hash(name));
+      }
+    }
+    for (String name : earlier.values.keySet()) {
+      if (!values.containsKey(name)) {
+        hashes.accept(hash(name));
+      }
+    }
+  }
+
+  private @Nullable Object answer(String name) {
+    V value = values.get(name);
+    return value == null ? null : answerOf.apply(value);
+  }
+
+  private int hash(String name) {
+    return 31 * label.hashCode() + name.hashCode();
+  }
+}

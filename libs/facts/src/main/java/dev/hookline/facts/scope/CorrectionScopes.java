@@ -1,0 +1,212 @@
+package dev.hookline.facts.scope;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Catalog.By;
+import dev.hookline.facts.catalog.Catalog.Rule;
+import dev.hookline.facts.catalog.Correction;
+import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.IncidentCandidate;
+import dev.hookline.facts.failure.Suspects;
+import dev.hookline.facts.graph.CloneObjects;
+import dev.hookline.facts.issue.IssueFacts;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Incident;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.Release;
+import dev.hookline.model.Tag;
+import dev.hookline.model.WorkflowRun;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides what a single {@link ScopeRouter scope} cannot know about the catalog's corrections.
+ *
+ * <p>Two repositories can both have a tag v1.2.0, and neither scope sees the other's tag. So a
+ * correction is dropped here if its name occurs in several scopes. An incident may also be caused
+ * by a deployment of another scope. The incident then moves to that scope.
+ */
+public final class CorrectionScopes {
+
+  private final Catalog catalog;
+  private final ServiceDirectory directory;
+  private final Map<String, Set<ModelObject>> incidentsByName = new HashMap<>();
+  private final Map<String, Set<String>> scopesByDeploymentName = new HashMap<>();
+  private final Map<ModelObject, String> correctedScopes = new HashMap<>();
+  private final List<Correction> unambiguous = new ArrayList<>();
+
+  /**
+   * Looks up the names of the corrections.
+   *
+   * @param objects the organisation's incidents and reports, and each other object whose id is the
+   *     name of a corrected deployment. Further objects are ignored.
+   */
+  public CorrectionScopes(ServiceDirectory directory, Collection<ModelObject> objects) {
+    this.catalog = directory.catalog();
+    this.directory = directory;
+    for (Correction correction : catalog.corrections()) {
+      incidentsByName.put(correction.incident(), new HashSet<>());
+      scopesByDeploymentName.put(correction.deployment(), new HashSet<>());
+    }
+    if (!catalog.corrections().isEmpty()) {
+      objects.forEach(this::index);
+    }
+    catalog.corrections().forEach(this::resolve);
+  }
+
+  /** Returns the catalog with which each scope is computed. */
+  public Catalog catalog() {
+    return catalog.withCorrections(List.copyOf(unambiguous));
+  }
+
+  /** Returns the scope of an object: its {@link #homeOf home}, unless a correction moves it. */
+  public String scopeOf(ModelObject object) {
+    String correctedScope = correctedScopes.get(object);
+    return correctedScope != null ? correctedScope : homeOf(object, directory);
+  }
+
+  /** Returns the incidents whose scope a correction decides, each with that scope. */
+  Map<ModelObject, String> moves() {
+    return correctedScopes;
+  }
+
+  /** Returns the scope of an incident, a report or an object of a repository, by the rules. */
+  static String homeOf(ModelObject object, ServiceDirectory directory) {
+    if (object instanceof Issue issue) {
+      return Suspects.ofIssue(issue, directory.catalog(), directory).scope();
+    } else if (object instanceof Incident incident) {
+      return Suspects.ofService(incident.service(), directory).scope();
+    } else if (object instanceof IncidentReport report) {
+      return Suspects.ofService(report.service(), directory).scope();
+    } else if (object instanceof DeploymentReport report) {
+      return directory.scopeOfService(directory.serviceOf(report));
+    }
+    return directory.scopeOf(RepositoryKey.of(object).text());
+  }
+
+  /** Returns a test for the objects that a correction may name, whatever is renamed later. */
+  static Predicate<ModelObject> candidates(Catalog catalog) {
+    Set<String> endings =
+        catalog.corrections().stream()
+            .flatMap(correction -> Stream.of(correction.incident(), correction.deployment()))
+            .map(CorrectionScopes::withoutRepository)
+            .collect(Collectors.toSet());
+    return object ->
+        !endings.isEmpty()
+            && Stream.concat(incidentNames(object, ""), deploymentNames(object))
+                .map(CorrectionScopes::withoutRepository)
+                .anyMatch(endings::contains);
+  }
+
+  private static String withoutRepository(String name) {
+    return name.substring(Math.max(0, name.lastIndexOf('#')));
+  }
+
+  private void resolve(Correction correction) {
+    Set<ModelObject> incidents = incidentsByName.get(correction.incident());
+    Set<String> deploymentScopes =
+        new HashSet<>(scopesByDeploymentName.get(correction.deployment()));
+    if (!correction.service().isEmpty()) {
+      String serviceScope = Suspects.ofService(correction.service(), directory).scope();
+      deploymentScopes.retainAll(Set.of(serviceScope));
+    }
+    if (incidents.size() <= 1 && deploymentScopes.size() <= 1) {
+      unambiguous.add(correction);
+      for (ModelObject incident : incidents) {
+        deploymentScopes.forEach(scope -> correctedScopes.putIfAbsent(incident, scope));
+      }
+    }
+  }
+
+  private void index(ModelObject object) {
+    String repository = "";
+    if (object instanceof Issue issue) {
+      if (!IncidentCandidate.isIncident(issue, catalog)) {
+        return;
+      }
+      repository = directory.repositoryName(issue.origin().source(), issue.repoId());
+    }
+    incidentNames(object, repository)
+        .filter(name -> !name.isEmpty() && incidentsByName.containsKey(name))
+        .forEach(name -> incidentsByName.get(name).add(object));
+    deploymentNames(object)
+        .filter(name -> scopesByDeploymentName.containsKey(name) && isDeployment(object))
+        .forEach(name -> scopesByDeploymentName.get(name).add(homeOf(object, directory)));
+  }
+
+  private static Stream<String> incidentNames(ModelObject object, String repository) {
+    String source = object.origin().source();
+    if (object instanceof Issue issue) {
+      String key = IssueFacts.keyOf(issue, repository);
+      return Correction.namesOfIncident(source, Long.toString(issue.id()), key).stream();
+    } else if (object instanceof Incident incident) {
+      return Correction.namesOfIncident(source, incident.id(), incident.key()).stream();
+    } else if (object instanceof IncidentReport report && !report.isVoid()) {
+      return Correction.namesOfIncident(source, report.id(), report.id()).stream();
+    }
+    return Stream.empty();
+  }
+
+  private static Stream<String> deploymentNames(ModelObject object) {
+    return deploymentIds(object).stream()
+        .flatMap(id -> Correction.namesOfDeployment(object.origin().source(), id).stream());
+  }
+
+  /** Returns the ids that an object has if a rule makes a deployment of it. */
+  private static List<String> deploymentIds(ModelObject object) {
+    if (object instanceof DeploymentReport report && !report.status().equals("void")) {
+      return List.of(report.id());
+    } else if (object instanceof DeploymentStatus status) {
+      return List.of(status.deploymentId());
+    } else if (object instanceof WorkflowRun run) {
+      return List.of(Long.toString(run.runId()), run.runId() + "/" + run.attempt());
+    } else if (object instanceof Release release) {
+      return List.of(Long.toString(release.id()));
+    } else if (object instanceof Tag tag) {
+      return List.of(tag.name());
+    } else if (object instanceof PullRequest request && request.mergedAt() != null) {
+      return List.of(Long.toString(request.number()));
+    }
+    return List.of();
+  }
+
+  /** Returns whether the catalog's rules may make a deployment of an object with such ids. */
+  private boolean isDeployment(ModelObject object) {
+    if (object instanceof DeploymentStatus) {
+      return hasRule(object, rule -> rule.by() == By.DEPLOYMENT_STATUS);
+    } else if (object instanceof WorkflowRun run) {
+      return hasRule(run, rule -> rule.by() == By.WORKFLOW && rule.name().equals(run.workflow()));
+    } else if (object instanceof Release release) {
+      return hasRule(release, rule -> rule.by() == By.RELEASE && includes(rule, release.tag()));
+    } else if (object instanceof Tag tag) {
+      return mayDeploy(tag);
+    }
+    return object instanceof DeploymentReport || hasRule(object, rule -> rule.by() == By.MERGE);
+  }
+
+  private boolean mayDeploy(Tag tag) {
+    return tag.origin().source().equals(CloneObjects.SOURCE)
+        || hasRule(tag, rule -> rule.by() == By.TAG && includes(rule, tag.name()));
+  }
+
+  private static boolean includes(Rule rule, String tag) {
+    return rule.pattern().isEmpty() || rule.pattern().matches(tag);
+  }
+
+  private boolean hasRule(ModelObject object, Predicate<Rule> condition) {
+    RepositoryKey key = RepositoryKey.of(object);
+    String repository = directory.repositoryName(key.source(), key.repoId());
+    return directory.rulesFor(repository).stream().anyMatch(condition);
+  }
+}

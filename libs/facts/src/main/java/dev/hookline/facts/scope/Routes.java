@@ -1,0 +1,221 @@
+package dev.hookline.facts.scope;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.deployment.RepositoryNames;
+import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.IncidentCandidate;
+import dev.hookline.facts.failure.MergedIncidents;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Incident;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.ModelObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds an organisation's incidents and reports, and knows the scope of each. Objects that name the
+ * same service form a group, which is routed as one. Not thread-safe.
+ */
+final class Routes {
+  private record IssueId(String source, long id) {}
+
+  private final Catalog catalog;
+  private final Predicate<ModelObject> mayBeCorrected;
+  private final Map<List<?>, Set<ModelObject>> groups = new LinkedHashMap<>();
+  private final Map<List<?>, String> scopeByGroup = new HashMap<>();
+  private final Map<String, Set<List<?>>> groupsByScope = new HashMap<>();
+  private final Map<IssueId, Issue> issues = new HashMap<>();
+  private final Map<IssueId, Set<IssueTransition>> transitions = new HashMap<>();
+  private final Set<ModelObject> correctionCandidates = new HashSet<>();
+  private final MergedIncidents incidents = new MergedIncidents();
+  private ServiceDirectory directory;
+  private CorrectionScopes corrections;
+
+  Routes(Catalog catalog) {
+    this.catalog = catalog;
+    this.mayBeCorrected = CorrectionScopes.candidates(catalog);
+    this.directory = new ServiceDirectory(catalog, List.of(), List.of());
+    this.corrections = new CorrectionScopes(directory, List.of());
+  }
+
+  /**
+   * Returns the scopes that gain or lose an object, or whose objects change.
+   *
+   * @param added has no object in common with {@code removed}
+   */
+  Set<String> apply(
+      Collection<ModelObject> removed, Collection<ModelObject> added, RepositoryNames names) {
+    Set<String> changed = new HashSet<>();
+    removed.forEach(object -> addAffectedScopes(object, changed));
+    // Adding comes first, so that a new version of a group's only object keeps the group.
+    Set<List<?>> changedGroups = new HashSet<>();
+    added.forEach(object -> store(object, /* isAdded= */ true, changedGroups));
+    removed.forEach(object -> store(object, /* isAdded= */ false, changedGroups));
+    boolean hasNewDirectory =
+        names != directory.repositoryNames()
+            || changedGroups.stream().anyMatch(group -> group.contains(DeploymentReport.class));
+    if (hasNewDirectory) {
+      directory = directory.with(names, reportOfEachGroup());
+      changedGroups.addAll(groups.keySet());
+    }
+    changedGroups.forEach(group -> route(group, changed));
+    if (hasNewDirectory
+        || Stream.concat(removed.stream(), added.stream()).anyMatch(mayBeCorrected)) {
+      applyCorrections(changed);
+    }
+    added.forEach(object -> addAffectedScopes(object, changed));
+    return changed;
+  }
+
+  ServiceDirectory directory() {
+    return directory;
+  }
+
+  /** Returns the catalog with current names, and without ambiguous corrections. */
+  Catalog catalog() {
+    return corrections.catalog();
+  }
+
+  /** Returns the scopes that have objects, or whose objects a correction moves elsewhere. */
+  Set<String> scopes() {
+    Set<String> scopes = new HashSet<>(groupsByScope.keySet());
+    scopes.addAll(corrections.moves().values());
+    return scopes;
+  }
+
+  /** Returns a scope's reports, resolved incidents, and issues with their transitions. */
+  List<ModelObject> objectsOf(String scope) {
+    Map<ModelObject, String> moves = corrections.moves();
+    Stream<ModelObject> staying =
+        groupsByScope.getOrDefault(scope, Set.of()).stream()
+            .flatMap(group -> groups.get(group).stream())
+            .filter(object -> object instanceof DeploymentReport || !moves.containsKey(object));
+    Stream<ModelObject> moved =
+        moves.keySet().stream().filter(incident -> moves.get(incident).equals(scope));
+    List<ModelObject> objects = new ArrayList<>();
+    for (ModelObject object : Stream.concat(staying, moved).toList()) {
+      objects.add(object instanceof Incident incident ? incidents.resolve(incident) : object);
+      if (object instanceof Issue issue) {
+        objects.addAll(transitions.getOrDefault(idOf(issue), Set.of()));
+      }
+    }
+    return objects;
+  }
+
+  /** Returns the fields that decide an object's scope; null if no scope needs the object. */
+  private @Nullable List<?> groupOf(ModelObject object) {
+    if (object instanceof DeploymentReport report && !report.status().equals("void")) {
+      return List.of(DeploymentReport.class, report.service(), report.repository());
+    } else if (object instanceof IncidentReport report && !report.isVoid()) {
+      return List.of(report.service());
+    } else if (object instanceof Incident incident) {
+      return List.of(incident.service());
+    } else if (object instanceof Issue issue && IncidentCandidate.isIncident(issue, catalog)) {
+      return List.of(RepositoryKey.of(issue), issue.labels(), issue.components());
+    }
+    return null;
+  }
+
+  /** Adds or removes an object, and collects the groups that appear or vanish. */
+  private void store(ModelObject object, boolean isAdded, Set<List<?>> changedGroups) {
+    List<?> group = groupOf(object);
+    if (group != null && update(groups, group, object, isAdded)) {
+      changedGroups.add(group);
+    }
+    if (!isAdded) {
+      correctionCandidates.remove(object);
+    } else if (mayBeCorrected.test(object)) {
+      correctionCandidates.add(object);
+    }
+    if (object instanceof IssueTransition transition) {
+      update(transitions, idOf(transition), transition, isAdded);
+    } else if (object instanceof Issue issue && isAdded) {
+      issues.put(idOf(issue), issue);
+    } else if (object instanceof Issue issue) {
+      issues.remove(idOf(issue), issue);
+    } else if (object instanceof Incident incident && isAdded) {
+      incidents.add(incident);
+    } else if (object instanceof Incident incident) {
+      incidents.remove(incident);
+    }
+  }
+
+  private void addAffectedScopes(ModelObject object, Set<String> scopes) {
+    ModelObject routed =
+        object instanceof IssueTransition transition ? issues.get(idOf(transition)) : object;
+    if (routed != null && groupOf(routed) != null) {
+      scopes.add(corrections.scopeOf(routed));
+    }
+    if (object instanceof Incident incident) {
+      incidents.mergedInto(incident).forEach(merged -> scopes.add(corrections.scopeOf(merged)));
+    }
+  }
+
+  private List<DeploymentReport> reportOfEachGroup() {
+    return groups.values().stream()
+        .map(objects -> objects.iterator().next())
+        .filter(DeploymentReport.class::isInstance)
+        .map(DeploymentReport.class::cast)
+        .toList();
+  }
+
+  private void route(List<?> group, Set<String> changed) {
+    Set<ModelObject> objects = groups.get(group);
+    String scope =
+        objects == null ? null : CorrectionScopes.homeOf(objects.iterator().next(), directory);
+    String previous = scope == null ? scopeByGroup.remove(group) : scopeByGroup.put(group, scope);
+    if (previous != null && !previous.equals(scope)) {
+      update(groupsByScope, previous, group, /* isAdded= */ false);
+      changed.add(previous);
+    }
+    if (scope != null && !scope.equals(previous)) {
+      update(groupsByScope, scope, group, /* isAdded= */ true);
+      changed.add(scope);
+    }
+  }
+
+  private void applyCorrections(Set<String> changed) {
+    CorrectionScopes previous = corrections;
+    corrections = new CorrectionScopes(directory, correctionCandidates);
+    Set<ModelObject> moved =
+        Stream.of(previous, corrections)
+            .flatMap(version -> version.moves().keySet().stream())
+            .collect(Collectors.toSet());
+    for (ModelObject incident : moved) {
+      if (!previous.scopeOf(incident).equals(corrections.scopeOf(incident))) {
+        changed.add(previous.scopeOf(incident));
+        changed.add(corrections.scopeOf(incident));
+      }
+    }
+  }
+
+  /** Adds or removes a value of a key. Returns whether the key appeared or vanished. */
+  private static <K, V> boolean update(Map<K, Set<V>> map, K key, V value, boolean isAdded) {
+    Set<V> values = map.computeIfAbsent(key, unused -> new HashSet<>());
+    if (isAdded) {
+      return values.add(value) && values.size() == 1;
+    }
+    values.remove(value);
+    return values.isEmpty() && map.remove(key) != null;
+  }
+
+  private static IssueId idOf(Issue issue) {
+    return new IssueId(issue.origin().source(), issue.id());
+  }
+
+  private static IssueId idOf(IssueTransition transition) {
+    return new IssueId(transition.origin().source(), transition.issueId());
+  }
+}

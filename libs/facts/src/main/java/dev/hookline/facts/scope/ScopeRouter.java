@@ -1,0 +1,276 @@
+package dev.hookline.facts.scope;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.deployment.RepositoryNames;
+import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.lookup.Lookups;
+import dev.hookline.facts.lookup.NameIndex;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.people.PeopleFacts;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.model.Account;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Repository;
+import dev.hookline.model.TeamChange;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Splits an organisation into delivery scopes, and finds the scopes that a change affects. One
+ * router serves one catalog. Thread-safe.
+ *
+ * <p>A scope is a repository with its clones, and with the repositories that are tied to it. Two
+ * repositories are tied by GitOps, by a shared Jira project, or by a service that the API reports
+ * for both. The scope has the key of one of its repositories as its name, such as {@code
+ * github:12}. Each incident and report belongs to one scope. If it matches no repository, it
+ * belongs to the scope with the empty name.
+ *
+ * <p>A scope also depends on the accounts, repositories and services that its computation looked
+ * up. So the caller computes each changed scope until {@link #recordLookups} returns true.
+ */
+public final class ScopeRouter {
+
+  /**
+   * The effect of {@link #apply}.
+   *
+   * @param scopes the scopes whose facts may differ, also new and vanished scopes
+   * @param renamed the repositories whose {@link #nameOf name} changed
+   * @param people whether the {@link PeopleFacts} differ; true for the first call
+   */
+  public record Changed(Set<String> scopes, Set<RepositoryKey> renamed, boolean people) {}
+
+  private final String org;
+  private final Catalog catalog;
+  private final Routes routes;
+  private final Set<Account> accounts = new HashSet<>();
+  private final Set<TeamChange> teamChanges = new HashSet<>();
+  private final Set<Repository> repositoryNames = new HashSet<>();
+  private final Set<RepositoryKey> keysWithObjects = new HashSet<>();
+  private final Map<String, Lookups> lookupsByScope = new HashMap<>();
+  private Map<String, Set<RepositoryKey>> keysByScope = new HashMap<>();
+  private People people;
+  private @Nullable List<Fact> peopleFacts;
+
+  /** Creates the router of an organisation without objects. */
+  public ScopeRouter(String org, Catalog catalog) {
+    this.org = org;
+    this.catalog = catalog;
+    this.routes = new Routes(catalog);
+    this.people = People.of(catalog, List.of(), List.of());
+  }
+
+  /**
+   * Changes the objects that the scopes share. These are accounts, team changes, repositories,
+   * incidents, reports, issues that may be incidents, and the transitions of these issues. An
+   * object of a repository is needed only if a correction names its id.
+   *
+   * @param removed objects that were added before, and that are deleted or have a new version
+   * @param repositories keys that have objects, even if no {@link Repository} names them; may
+   *     repeat
+   */
+  public synchronized Changed apply(
+      Collection<ModelObject> removed,
+      Collection<ModelObject> added,
+      Collection<RepositoryKey> repositories) {
+    Set<ModelObject> oldObjects = without(removed, added);
+    Set<ModelObject> newObjects = without(added, removed);
+    People previousPeople = people;
+    ServiceDirectory previousDirectory = routes.directory();
+    Catalog previousCatalog = routes.catalog();
+
+    updatePeople(oldObjects, newObjects);
+    RepositoryNames names = updateNames(oldObjects, newObjects);
+    Set<String> changed = routes.apply(oldObjects, newObjects, names);
+    if (routes.directory() != previousDirectory) {
+      regroupRepositories(changed);
+    }
+    for (RepositoryKey key : repositories) {
+      if (keysWithObjects.add(key) && addToScope(key)) {
+        changed.add(scopeOf(key));
+      }
+    }
+    if (!routes.catalog().corrections().equals(previousCatalog.corrections())) {
+      // This is rare: a correction became ambiguous, or names a repository that was renamed.
+      changed.addAll(scopes());
+    }
+    if (people != previousPeople || routes.directory() != previousDirectory) {
+      Lookups changedAnswers = changedSince(previousPeople, previousDirectory);
+      lookupsByScope.forEach(
+          (scope, lookups) -> {
+            if (lookups.intersects(changedAnswers)) {
+              changed.add(scope);
+            }
+          });
+    }
+    List<Fact> previousPeopleFacts = peopleFacts;
+    if (peopleFacts == null || people != previousPeople) {
+      peopleFacts = PeopleFacts.compute(org, people);
+    }
+    boolean hasNewPeopleFacts = !peopleFacts.equals(previousPeopleFacts);
+    return new Changed(
+        changed, renamedSince(previousDirectory, oldObjects, newObjects), hasNewPeopleFacts);
+  }
+
+  /** Returns the names of all delivery scopes. */
+  public synchronized Set<String> scopes() {
+    Set<String> scopes = routes.scopes();
+    scopes.addAll(keysByScope.keySet());
+    return scopes;
+  }
+
+  /** Returns the scope of a repository. */
+  public synchronized String scopeOf(RepositoryKey key) {
+    return routes.directory().scopeOf(key.text());
+  }
+
+  /** Returns the newest name of a repository; empty if it is not known. */
+  public synchronized String nameOf(RepositoryKey key) {
+    return routes.directory().repositoryName(key.source(), key.repoId());
+  }
+
+  /** Returns the names of the workflows whose runs are deployments of a repository. */
+  public synchronized List<String> deployingWorkflows(RepositoryKey key) {
+    return routes.directory().rulesFor(nameOf(key)).stream()
+        .filter(rule -> rule.by() == Catalog.By.WORKFLOW)
+        .map(Catalog.Rule::name)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the organisation's accounts and teams. */
+  public synchronized People people() {
+    return people;
+  }
+
+  /** Returns a snapshot of a scope. A scope that does not exist has no objects and no facts. */
+  public synchronized DeliveryScope scope(String name) {
+    return new DeliveryScope(org, name, people, keysByScope.getOrDefault(name, Set.of()), routes);
+  }
+
+  /**
+   * Remembers which names the computation of a snapshot looked up.
+   *
+   * @return false if an answer has changed since the snapshot, so the scope must be computed again
+   */
+  public synchronized boolean recordLookups(DeliveryScope computed) {
+    if (computed.repositories().isEmpty() && computed.routedObjects() == 0) {
+      lookupsByScope.remove(computed.name);
+      return true;
+    }
+    lookupsByScope.put(computed.name, computed.lookups());
+    return !computed.lookups().intersects(changedSince(computed.people, computed.directory));
+  }
+
+  private void updatePeople(Set<ModelObject> oldObjects, Set<ModelObject> newObjects) {
+    List<Account> oldAccounts = only(Account.class, oldObjects);
+    List<Account> newAccounts = only(Account.class, newObjects);
+    replace(accounts, oldAccounts, newAccounts);
+    boolean hasTeamChanges =
+        replace(
+            teamChanges, only(TeamChange.class, oldObjects), only(TeamChange.class, newObjects));
+    if (hasTeamChanges
+        || !areRepeated(oldAccounts, newAccounts, ScopeRouter::fields, people::hasLogin)) {
+      people = People.of(catalog, accounts, teamChanges);
+    }
+  }
+
+  private RepositoryNames updateNames(Set<ModelObject> oldObjects, Set<ModelObject> newObjects) {
+    List<Repository> oldNames = only(Repository.class, oldObjects);
+    List<Repository> newNames = only(Repository.class, newObjects);
+    replace(repositoryNames, oldNames, newNames);
+    RepositoryNames names = routes.directory().repositoryNames();
+    return areRepeated(oldNames, newNames, ScopeRouter::fields, names::isCurrent)
+        ? names
+        : new RepositoryNames(repositoryNames);
+  }
+
+  /**
+   * Returns whether objects only got a higher version, as with nearly every event. Versions decide
+   * who has a name, so each object must already have its name.
+   */
+  private static <T extends ModelObject> boolean areRepeated(
+      List<T> oldObjects, List<T> newObjects, Function<T, List<?>> fields, Predicate<T> hasName) {
+    Map<List<?>, Long> oldVersions = new HashMap<>();
+    oldObjects.forEach(object -> oldVersions.put(fields.apply(object), object.origin().version()));
+    for (T object : newObjects) {
+      Long oldVersion = oldVersions.remove(fields.apply(object));
+      if (oldVersion == null || oldVersion > object.origin().version() || !hasName.test(object)) {
+        return false;
+      }
+    }
+    return oldObjects.size() == newObjects.size();
+  }
+
+  private static List<?> fields(Account account) {
+    return List.of(account.origin().source(), account.accountId(), account.login(), account.kind());
+  }
+
+  private static List<?> fields(Repository repository) {
+    return List.of(RepositoryKey.of(repository), repository.name(), repository.defaultBranch());
+  }
+
+  private void regroupRepositories(Set<String> changed) {
+    Map<String, Set<RepositoryKey>> previous = keysByScope;
+    keysByScope = new HashMap<>();
+    keysWithObjects.forEach(this::addToScope);
+    repositoryNames.forEach(repository -> addToScope(RepositoryKey.of(repository)));
+    keysByScope.forEach(
+        (scope, keys) -> {
+          if (!keys.equals(previous.remove(scope))) {
+            changed.add(scope);
+          }
+        });
+    changed.addAll(previous.keySet());
+  }
+
+  private boolean addToScope(RepositoryKey key) {
+    return keysByScope.computeIfAbsent(scopeOf(key), scope -> new HashSet<>()).add(key);
+  }
+
+  private Set<RepositoryKey> renamedSince(
+      ServiceDirectory previous, Set<ModelObject> oldObjects, Set<ModelObject> newObjects) {
+    return Stream.concat(oldObjects.stream(), newObjects.stream())
+        .filter(Repository.class::isInstance)
+        .map(RepositoryKey::of)
+        .filter(key -> !nameOf(key).equals(previous.repositoryName(key.source(), key.repoId())))
+        .collect(Collectors.toSet());
+  }
+
+  private Lookups changedSince(People previousPeople, ServiceDirectory previousDirectory) {
+    return Lookups.changedBetween(
+        indexes(previousPeople, previousDirectory), indexes(people, routes.directory()));
+  }
+
+  private static List<NameIndex<?>> indexes(People people, ServiceDirectory directory) {
+    return Stream.of(people.indexes(), directory.indexes(), directory.repositoryNames().indexes())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns whether there was anything to remove or add. */
+  private static <T> boolean replace(Set<T> objects, List<T> oldObjects, List<T> newObjects) {
+    oldObjects.forEach(objects::remove);
+    objects.addAll(newObjects);
+    return !oldObjects.isEmpty() || !newObjects.isEmpty();
+  }
+
+  private static Set<ModelObject> without(
+      Collection<ModelObject> objects, Collection<ModelObject> excluded) {
+    Set<ModelObject> remaining = new HashSet<>(objects);
+    excluded.forEach(remaining::remove);
+    return remaining;
+  }
+
+  private static <T> List<T> only(Class<T> type, Set<ModelObject> objects) {
+    return objects.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+}
