@@ -68,7 +68,7 @@ final class RandomOrganisation {
   Map<String, ModelObject> nextEvent() {
     events++;
     int id = random.nextInt(4);
-    long repoId = 1 + random.nextInt(5);
+    long repoId = 1L + random.nextInt(5);
     Instant at = NOON.plusSeconds(60L * random.nextInt(600));
     return switch (random.nextInt(12)) {
       case 0, 1 ->

@@ -114,6 +114,14 @@ class ScopesTest {
         .containsExactly(end);
   }
 
+  @Test
+  void aJiraProjectWithTheNameOfAServiceIsNoService() {
+    DeliveryFacts facts =
+        compute(Stream.of(deployed("d1", "shop", "acme/docs", "success"), incident("shop", 1)));
+
+    assertThat(facts.incidents()).flatExtracting(IncidentFact::services).containsExactly("shop");
+  }
+
   private static ScopeRouter router(List<? extends ModelObject> routed) {
     ScopeRouter router = new ScopeRouter("acme", CATALOG);
     router.apply(
