@@ -48,6 +48,9 @@ public final class Worker implements AutoCloseable {
   /** A round without new objects is one query of ClickHouse's metadata. */
   private static final Duration FACTS_INTERVAL = Duration.ofSeconds(1);
 
+  /** Without work, this task sends no query. */
+  private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
+
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
   private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
@@ -74,7 +77,7 @@ public final class Worker implements AutoCloseable {
     HttpServers.start(server, "listen");
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
-      start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
+      start("large-facts", () -> facts.get()::updateLarge, LARGE_FACTS_INTERVAL);
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
       start("erasure", () -> erasureTask(config), ErasureTask.INTERVAL);
     } else {

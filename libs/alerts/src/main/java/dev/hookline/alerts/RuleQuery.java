@@ -224,7 +224,7 @@ public final class RuleQuery {
         Consumer<List<Message>> ifConsistent =
             batch -> {
               if (!checked.getAndSet(true)) {
-                consistent.set(facts.isWhole(org, begin.getAsLong()));
+                consistent.set(facts.isConsistent(org, begin.getAsLong()));
               }
               if (consistent.get()) {
                 batches.accept(batch);

@@ -1,9 +1,9 @@
 package dev.hookline.factstore;
 
+import dev.hookline.facts.graph.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,116 +12,157 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The scopes that wait to be computed. It has at most one entry for each scope. Thread-safe. */
+/** The scopes of one organisation that wait to be computed, at most once each. Thread-safe. */
 final class Backlog {
 
-  /** A scope with more objects is large, and a batch of small ones ends after as many. */
-  static final long MAX_BATCH_OBJECTS = 100_000;
+  /** Maximum number of objects in a batch. A scope that costs more is left to a second thread. */
+  static final long MAX_BATCH_OBJECTS = 50_000;
 
   static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
   private static final int MAX_BATCH_SCOPES = 200;
 
-  /** A large scope rests for this many times as long as it took. */
-  private static final int REST_FACTOR = 3;
+  /**
+   * Why a scope waits.
+   *
+   * @param since all inserts before this time are in the scope's facts
+   * @param ids its own objects that changed
+   * @param isRerouted whether its incidents and reports, or a name that it looked up, changed
+   * @param isUrgent false if the scope only waits to be compared, such as after a start
+   */
+  record Task(Scope scope, Instant since, ChangedIds ids, boolean isRerouted, boolean isUrgent) {
+    static Task compare(Scope scope, Instant since) {
+      return new Task(scope, since, ChangedIds.ALL, /* isRerouted= */ true, /* isUrgent= */ false);
+    }
 
+    static Task rerouted(Scope scope, Instant since) {
+      return new Task(scope, since, ChangedIds.NONE, /* isRerouted= */ true, /* isUrgent= */ true);
+    }
+
+    Task plus(Task other) {
+      return new Task(
+          scope,
+          Timeline.min(since, other.since),
+          ChangedIds.sum(Stream.of(ids, other.ids)),
+          isRerouted || other.isRerouted,
+          isUrgent || other.isUrgent);
+    }
+  }
+
+  private final ToLongFunction<Task> cost;
   private final LongSupplier nanoTime;
-
-  /** With the time before which all inserts are in the scope's facts. Oldest first. */
-  private final Map<Scope, Instant> waiting = new LinkedHashMap<>();
-
-  /** Those that wait because of new objects, and not only to be compared. */
-  private final Set<Scope> urgent = new HashSet<>();
-
-  private final Map<Scope, Instant> running = new HashMap<>();
-  private final Map<Scope, Long> sizes = new HashMap<>();
+  private final Map<Scope, Task> waiting = new LinkedHashMap<>();
+  private final Map<Scope, Task> running = new HashMap<>();
   private final Map<Scope, Long> notBefore = new HashMap<>();
+  private final Set<Scope> retried = new HashSet<>();
+  private final Set<Scope> regrouped = new HashSet<>();
+  private boolean prefersUrgent = true;
 
-  Backlog(LongSupplier nanoTime) {
+  /** Takes the cost of a task, as a number of objects to read. */
+  Backlog(ToLongFunction<Task> cost, LongSupplier nanoTime) {
+    this.cost = cost;
     this.nanoTime = nanoTime;
   }
 
-  synchronized void add(Scope scope, long newObjects, Instant currentAt) {
-    waiting.merge(scope, currentAt, (first, second) -> first.isBefore(second) ? first : second);
-    sizes.merge(scope, newObjects, Long::sum);
-  }
-
-  /** Lets a waiting scope go ahead of those that are only to be compared. */
-  synchronized void hurry(Scope scope) {
-    if (waiting.containsKey(scope)) {
-      urgent.add(scope);
-    }
-  }
-
-  synchronized Set<Scope> urgent() {
-    return Set.copyOf(urgent);
-  }
-
-  synchronized Set<Scope> waiting() {
-    return Set.copyOf(waiting.keySet());
+  private void add(Task task) {
+    waiting.merge(task.scope(), task, Task::plus);
   }
 
   /**
-   * Takes a batch of small scopes, or one large scope. Ends with {@link #done} or {@link #retry}.
+   * Adds tasks at once.
    *
-   * @param among the only scopes to consider
-   * @param now whether to take scopes that rest
+   * @param regroupedScopes those that have passed a repository to each other. They join one batch,
+   *     or else the repository's facts would be missing or doubled for a while.
    */
-  synchronized List<Scope> take(Set<Scope> among, boolean large, boolean now) {
-    List<Scope> batch = new ArrayList<>();
-    long objects = 0;
-    long time = nanoTime.getAsLong();
-    List<Scope> candidates = new ArrayList<>(waiting.keySet());
-    candidates.sort(Comparator.comparing(scope -> !urgent.contains(scope)));
-    for (Scope scope : candidates) {
-      if (among.contains(scope)
-          && isLarge(scope) == large
-          && !running.containsKey(scope)
-          && (now || time - notBefore.getOrDefault(scope, time) >= 0)) {
-        batch.add(scope);
-        objects += sizes.get(scope);
-        if (objects > MAX_BATCH_OBJECTS || batch.size() == MAX_BATCH_SCOPES) {
-          break;
-        }
-      }
+  synchronized void addAll(List<Task> tasks, Set<Scope> regroupedScopes) {
+    tasks.forEach(this::add);
+    regrouped.addAll(regroupedScopes);
+  }
+
+  /**
+   * Takes a batch of small scopes, or one large scope. Each ends with {@link #done} or {@link
+   * #retry}. Urgent scopes and the oldest scopes take turns.
+   *
+   * @param ignoresThrottle whether to take scopes that are throttled
+   */
+  synchronized List<Task> take(boolean large, boolean ignoresThrottle) {
+    List<Task> batch = nextBatch(large, ignoresThrottle);
+    for (Task task : batch) {
+      running.put(task.scope(), waiting.remove(task.scope()));
+      regrouped.remove(task.scope());
+      retried.remove(task.scope());
     }
-    batch.forEach(scope -> running.put(scope, waiting.remove(scope)));
-    batch.forEach(urgent::remove);
+    if (!batch.isEmpty()) {
+      prefersUrgent = batch.stream().noneMatch(Task::isUrgent);
+    }
     return batch;
   }
 
-  synchronized void done(Scope scope, long objects, long tookNanos) {
-    running.remove(scope);
-    sizes.put(scope, objects);
-    notBefore.put(scope, nanoTime.getAsLong() + (isLarge(scope) ? REST_FACTOR * tookNanos : 0));
+  synchronized boolean hasSmallBatch() {
+    return !nextBatch(/* large= */ false, /* ignoresThrottle= */ false).isEmpty();
   }
 
-  /** Puts scopes back as large ones: one that ClickHouse rejects then holds up no other. */
-  synchronized void retry(Collection<Scope> scopes) {
-    for (Scope scope : scopes) {
-      add(scope, MAX_BATCH_OBJECTS + 1, running.remove(scope));
-      notBefore.put(scope, nanoTime.getAsLong() + RETRY_DELAY.toNanos());
-    }
+  synchronized void done(Scope scope, long throttleNanos) {
+    running.remove(scope);
+    notBefore.put(scope, nanoTime.getAsLong() + throttleNanos);
+  }
+
+  /** Adds a running scope again, because a name that it looked up has changed meanwhile. */
+  synchronized void repeat(Scope scope) {
+    add(Task.rerouted(scope, running.get(scope).since()));
+  }
+
+  /** Puts a scope back as a large scope. If it fails again, it then delays no small scope. */
+  synchronized void retry(Scope scope, Duration delay) {
+    add(Task.compare(scope, running.get(scope).since()));
+    retried.add(scope);
+    done(scope, delay.toNanos());
   }
 
   /** Returns the time before which all inserts are in the facts. */
   synchronized Instant currentAt(Instant polledAt) {
-    return Stream.of(waiting.values(), running.values(), List.of(polledAt))
-        .flatMap(Collection::stream)
-        .min(Comparator.naturalOrder())
-        .orElseThrow();
+    return Stream.concat(waiting.values().stream(), running.values().stream())
+        .map(Task::since)
+        .reduce(polledAt, Timeline::min);
   }
 
-  synchronized List<Scope> small() {
-    return sizes.keySet().stream()
-        .filter(scope -> !isLarge(scope))
-        .sorted(Comparator.comparing(Scope::org).thenComparing(Scope::name))
-        .toList();
+  private List<Task> nextBatch(boolean large, boolean ignoresThrottle) {
+    List<Task> batch = new ArrayList<>();
+    long objects = 0;
+    for (List<Task> group : candidates()) {
+      long groupCost = group.stream().mapToLong(this::costOf).sum();
+      if ((groupCost > MAX_BATCH_OBJECTS) == large
+          && group.stream().allMatch(task -> isReady(task.scope(), ignoresThrottle))) {
+        batch.addAll(group);
+        objects += groupCost;
+      }
+      if (objects > MAX_BATCH_OBJECTS || batch.size() >= MAX_BATCH_SCOPES) {
+        break;
+      }
+    }
+    return batch;
   }
 
-  private boolean isLarge(Scope scope) {
-    return sizes.get(scope) > MAX_BATCH_OBJECTS;
+  private List<List<Task>> candidates() {
+    List<List<Task>> groups = new ArrayList<>();
+    groups.add(regrouped.stream().map(waiting::get).toList());
+    waiting.values().stream()
+        .filter(task -> !regrouped.contains(task.scope()))
+        .sorted(Comparator.comparing(task -> prefersUrgent && !task.isUrgent()))
+        .forEach(task -> groups.add(List.of(task)));
+    return groups;
+  }
+
+  private long costOf(Task task) {
+    return retried.contains(task.scope()) ? MAX_BATCH_OBJECTS + 1 : cost.applyAsLong(task);
+  }
+
+  private boolean isReady(Scope scope, boolean ignoresThrottle) {
+    long now = nanoTime.getAsLong();
+    return !running.containsKey(scope)
+        && (ignoresThrottle || now - notBefore.getOrDefault(scope, now) >= 0);
   }
 }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Tells a reader whether it saw only whole updates, as an update is not atomic across tables. Call
- * {@link #begin}, run the query, and use its rows only if {@link #isWhole}. The analyst's client is
- * enough.
+ * {@link #begin}, run the query, and use its rows only if {@link #isConsistent}. The analyst's
+ * client is enough.
  */
 public record FactReads(ClickHouseClient clickHouse) {
 
@@ -62,7 +62,7 @@ public record FactReads(ClickHouseClient clickHouse) {
     return false;
   }
 
-  /** Returns the value for {@link #isWhole}, or empty while an update is under way. */
+  /** Returns the value for {@link #isConsistent}, or empty while an update is under way. */
   public OptionalLong begin(String org) {
     JsonNode marks = row(MARKS, org);
     return marks.path("writing").asLong() > 0
@@ -71,7 +71,7 @@ public record FactReads(ClickHouseClient clickHouse) {
   }
 
   /** Returns whether the facts are those of finished updates, and the same as at {@link #begin}. */
-  public boolean isWhole(String org, long begin) {
+  public boolean isConsistent(String org, long begin) {
     // In this order: a row that the query saw is either still there, or its repair has left a mark.
     return row(UNMARKED_ROWS, org).path("difference").asLong() == 0
         && begin(org).equals(OptionalLong.of(begin));

@@ -2,66 +2,76 @@ package dev.hookline.factstore;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.objects.RowBinary;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.facts.graph.Timeline;
+import dev.hookline.factstore.Backlog.Task;
+import dev.hookline.factstore.InsertLog.InsertedRows;
+import dev.hookline.factstore.ScopeMarks.Mark;
 import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the fact tables equal to what the objects give. A new store compares every scope, so it
- * needs no state from an earlier one. Several stores may run at once.
+ * needs no state from an earlier store. Several stores may run at once.
  *
- * <p>One thread calls {@link #update} again and again, and another one {@link #updateLarge}. Both
- * throw if ClickHouse fails, and may then be called again.
+ * <p>One thread calls {@link #update} again and again, and another thread {@link #updateLarge}.
+ * Both throw if ClickHouse fails, and may then be called again.
  */
 public final class FactStore {
 
   /** Facts of a scope that are missing, wrong or left over in a table. */
   public record Mismatch(Scope scope, String table, long rows) {}
 
-  private record Result(
-      StoredFacts stored,
-      List<Difference> differences,
-      Map<Scope, String> errors,
-      Map<Scope, Integer> sizes) {}
+  /**
+   * The bounds of a store.
+   *
+   * @param heapBytes for the cache and the running computations
+   * @param incrementalFrom the number of objects from which an event no longer reads a whole scope
+   */
+  record Limits(long heapBytes, long incrementalFrom) {
+    static final Limits DEFAULT = new Limits(Runtime.getRuntime().maxMemory() / 10 * 6, 5_000);
+  }
 
-  private static final Logger LOG = LoggerFactory.getLogger(FactStore.class);
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Duration IDLE_PROGRESS_INTERVAL = Duration.ofSeconds(10);
-  private static final int MAX_ERROR_LENGTH = 1_000;
 
   private final ClickHouseClient clickHouse;
+  private final Limits limits;
   private final Consumer<String> beforeStep;
-  private final Backlog backlog = new Backlog(System::nanoTime);
-  private final ChangedScopes changes;
-  private final Set<Scope> failed = ConcurrentHashMap.newKeySet();
+  private final InsertLog log;
+  private final ScopeCache cache;
+  private final Map<String, Organisation> organisations = new ConcurrentSkipListMap<>();
+  private final Map<Scope, String> errors = new ConcurrentHashMap<>();
+  private final AtomicBoolean hasWorked = new AtomicBoolean(true);
   private volatile long writer = RANDOM.nextLong();
-  private Instant published = Instant.EPOCH;
+  private Position position = Position.START;
+  private Instant publishedAt = Instant.EPOCH;
 
   /** Creates a store. The client is the writer's. */
   public FactStore(ClickHouseClient clickHouse) {
-    this(clickHouse, step -> {});
+    this(clickHouse, Limits.DEFAULT, step -> {});
   }
 
-  /**
-   * Calls {@code beforeStep} with each "insert", and with each scope that it is about to compute.
-   */
-  FactStore(ClickHouseClient clickHouse, Consumer<String> beforeStep) {
+  /** Calls {@code beforeStep} with each "insert", and with each scope before its rules. */
+  FactStore(ClickHouseClient clickHouse, Limits limits, Consumer<String> beforeStep) {
     this.clickHouse = clickHouse;
+    this.limits = limits;
     this.beforeStep = beforeStep;
-    this.changes = new ChangedScopes(clickHouse, backlog);
+    this.log = new InsertLog(clickHouse);
+    this.cache = new ScopeCache(limits.heapBytes());
   }
 
   /**
@@ -81,20 +91,16 @@ public final class FactStore {
    */
   public static List<Mismatch> differences(ClickHouseClient clickHouse) {
     FactStore store = new FactStore(clickHouse);
-    store.changes.pollOnce(store.writer);
+    store.advance(store.log.position());
     List<Mismatch> mismatches = new ArrayList<>();
     Map<Scope, String> errors = new HashMap<>();
-    for (boolean large : List.of(false, true)) {
-      store.forEachBatch(
-          large,
-          true,
-          batch -> {
-            Result result = store.compute(batch);
-            errors.putAll(result.errors());
-            for (Difference one : result.differences()) {
-              mismatches.add(new Mismatch(one.scope(), one.table().name(), one.size()));
-            }
-          });
+    for (Organisation organisation : store.organisations.values()) {
+      organisation.plan(store.position.time());
+      for (boolean large : List.of(false, true)) {
+        for (List<Task> batch; !(batch = organisation.backlog.take(large, true)).isEmpty(); ) {
+          noteErrors(store.audit(organisation, batch, mismatches), errors);
+        }
+      }
     }
     requireNone(errors);
     return mismatches;
@@ -107,127 +113,174 @@ public final class FactStore {
    * @param scopes some of {@link #smallScopes}
    */
   public List<Mismatch> differences(List<Scope> scopes) {
-    return scopes.stream()
-        .flatMap(scope -> compute(List.of(scope)).differences().stream())
-        .map(one -> new Mismatch(one.scope(), one.table().name(), one.size()))
+    List<Mismatch> mismatches = new ArrayList<>();
+    for (Scope scope : scopes) {
+      List<Task> batch = List.of(Task.compare(scope, Instant.EPOCH));
+      audit(organisations.get(scope.org()), batch, mismatches);
+    }
+    return mismatches;
+  }
+
+  /** Returns the scopes of at most 50,000 objects that {@link #update} has seen, sorted. */
+  public List<Scope> smallScopes() {
+    return organisations.values().stream()
+        .flatMap(organisation -> organisation.smallScopes().stream())
+        .sorted(Comparator.comparing(Scope::org).thenComparing(Scope::name))
         .toList();
   }
 
-  /** Returns the scopes of at most 100,000 objects that {@link #update} has seen, sorted. */
-  public List<Scope> smallScopes() {
-    return backlog.small();
-  }
-
   /**
-   * Looks for changes, updates the small scopes, and publishes the progress. Scopes with new
-   * objects go first. It looks for more of them after each batch of the others.
+   * Looks for inserts, updates the small scopes, and publishes the progress. Organisations take
+   * turns, with one batch each. It looks for inserts again while batches remain.
    */
   public void update() {
-    Instant polledAt = changes.poll(writer);
-    Set<Scope> others = new HashSet<>(backlog.waiting());
-    boolean worked = !others.isEmpty();
-    while (true) {
-      forEachBatch(backlog.urgent(), false, false, batch -> write(batch, new HashMap<>()));
-      List<Scope> batch = backlog.take(others, false, false);
-      if (batch.isEmpty()) {
-        break;
+    do {
+      poll();
+      RuntimeException failure = null;
+      for (Organisation organisation : organisations.values()) {
+        try {
+          organisation.plan(position.time());
+          writeBatch(organisation, /* large= */ false, /* ignoresThrottle= */ false);
+        } catch (ClickHouseException e) {
+          failure = e;
+        }
       }
-      batch.forEach(others::remove);
-      write(batch, new HashMap<>());
-      polledAt = changes.poll(writer);
-    }
-    publish(polledAt, worked);
+      publish();
+      if (failure != null) {
+        throw failure;
+      }
+    } while (organisations.values().stream().anyMatch(org -> org.backlog.hasSmallBatch()));
   }
 
-  /** Updates the large scopes that {@link #update} has found and that have rested. */
+  /** Updates one large scope of each organisation, unless that scope is throttled. */
   public void updateLarge() {
-    forEachBatch(true, false, batch -> write(batch, new HashMap<>()));
+    for (Organisation organisation : organisations.values()) {
+      writeBatch(organisation, /* large= */ true, /* ignoresThrottle= */ false);
+    }
   }
 
   /** Returns how many scopes keep old facts, because they could not be computed. Thread-safe. */
   public int failedScopes() {
-    return failed.size();
+    return errors.size();
   }
 
   /** Updates all changed scopes at once, and returns why some failed. */
   Map<Scope, String> catchUp() {
-    Instant polledAt = changes.poll(writer);
-    Map<Scope, String> errors = new HashMap<>();
-    forEachBatch(false, true, batch -> write(batch, errors));
-    forEachBatch(true, true, batch -> write(batch, errors));
-    publish(polledAt, true);
-    return errors;
-  }
-
-  private void forEachBatch(boolean large, boolean now, Consumer<List<Scope>> action) {
-    forEachBatch(backlog.waiting(), large, now, action);
-  }
-
-  private void forEachBatch(
-      Set<Scope> scopes, boolean large, boolean now, Consumer<List<Scope>> action) {
-    Set<Scope> among = new HashSet<>(scopes);
-    for (List<Scope> batch = backlog.take(among, large, now);
-        !batch.isEmpty();
-        batch = backlog.take(among, large, now)) {
-      batch.forEach(among::remove);
-      action.accept(batch);
+    poll();
+    for (Organisation organisation : organisations.values()) {
+      organisation.plan(position.time());
+      boolean hasBatches = true;
+      while (hasBatches) {
+        hasBatches =
+            writeBatch(organisation, /* large= */ false, /* ignoresThrottle= */ true)
+                || writeBatch(organisation, /* large= */ true, /* ignoresThrottle= */ true);
+      }
     }
+    hasWorked.set(true);
+    publish();
+    return Map.copyOf(errors);
   }
 
-  private void write(List<Scope> batch, Map<Scope, String> errors) {
+  /** Without inserts, a poll costs one query of ClickHouse's metadata. */
+  private void poll() {
+    Position next = log.position();
+    log.awaitEarlier(position, next);
+    advance(next);
+  }
+
+  private void advance(Position next) {
+    boolean continues = next.continues(position);
+    Position from = continues ? position : Position.START;
+    // From the start, the store's own scopes count too: their objects may be gone.
+    Set<Scope> written = log.writtenByOthers(from, next, continues ? writer : ~writer);
+    List<InsertedRows> inserted = log.objects(from, next);
+    if (!continues) {
+      organisations.values().forEach(Organisation::reset);
+    }
+    inserted.forEach(rows -> organisation(rows.org()).add(rows));
+    written.forEach(scope -> organisation(scope.org()).addWrittenByOthers(scope));
+    position = next;
+  }
+
+  private Organisation organisation(String org) {
+    return organisations.computeIfAbsent(
+        org,
+        name ->
+            new Organisation(clickHouse, name, cache, limits.incrementalFrom(), position.time()));
+  }
+
+  /** Returns false if no batch was ready. */
+  private boolean writeBatch(Organisation organisation, boolean large, boolean ignoresThrottle) {
+    List<Task> batch = organisation.backlog.take(large, ignoresThrottle);
+    if (batch.isEmpty()) {
+      return false;
+    }
     long start = System.nanoTime();
-    Result result;
+    Map<Scope, Mark> results;
     try {
-      result = compute(batch);
-      result
-          .stored()
-          .write(result.differences(), result.errors(), writer, () -> beforeStep.accept("insert"));
+      ScopeMarks marks = ScopeMarks.read(clickHouse, batch.stream().map(Task::scope).toList());
+      FactWriter rows = new FactWriter(this::insert, marks, writer);
+      Update.Environment environment =
+          new Update.Environment(cache, beforeStep, large, /* isAudit= */ false);
+      results = new Update(clickHouse, organisation, marks, environment, rows).run(batch);
+      rows.finish(results);
     } catch (RuntimeException | Error e) {
       // An insert that timed out may still arrive. It must then count as that of another writer.
       writer = RANDOM.nextLong();
-      backlog.retry(batch);
+      batch.forEach(task -> organisation.backlog.retry(task.scope(), Backlog.RETRY_DELAY));
       throw e;
     }
-    errors.putAll(result.errors());
-    batch.stream().filter(scope -> !result.errors().containsKey(scope)).forEach(failed::remove);
-    failed.addAll(result.errors().keySet());
-    long took = System.nanoTime() - start;
-    batch.forEach(scope -> backlog.done(scope, result.sizes().getOrDefault(scope, 0), took));
+    noteErrors(results, errors);
+    // A busy large scope thus takes at most half of its thread.
+    long throttleNanos = large ? System.nanoTime() - start : 0;
+    for (Task task : batch) {
+      if (results.containsKey(task.scope())) {
+        organisation.backlog.done(task.scope(), throttleNanos);
+      } else {
+        organisation.backlog.retry(task.scope(), Duration.ZERO);
+      }
+    }
+    hasWorked.set(true);
+    return true;
   }
 
-  private Result compute(List<Scope> batch) {
-    StoredFacts stored = new StoredFacts(clickHouse, batch);
-    Result result = new Result(stored, new ArrayList<>(), new HashMap<>(), new HashMap<>());
-    for (List<Scope> scopes : batch.stream().collect(Collectors.groupingBy(Scope::org)).values()) {
-      Map<Scope, Batch.Input> inputs =
-          new Batch(changes.organisation(scopes.get(0).org())).load(scopes);
-      inputs.forEach(
-          (scope, input) -> {
-            result.sizes().put(scope, input.objects());
-            try {
-              beforeStep.accept(scope.name());
-              result.differences().addAll(stored.compare(scope, input.facts().get()));
-            } catch (RuntimeException | StackOverflowError e) {
-              LOG.error("Cannot compute the facts of {} in {}", scope.name(), scope.org(), e);
-              String error = e.toString();
-              result
-                  .errors()
-                  .put(scope, error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)));
-            }
-          });
-    }
-    return result;
+  private Map<Scope, Mark> audit(
+      Organisation organisation, List<Task> batch, List<Mismatch> mismatches) {
+    Map<Mismatch, Long> counts = new LinkedHashMap<>();
+    Consumer<StoredRows.Write> counter =
+        row -> counts.merge(new Mismatch(row.scope(), row.table().name(), 0), 1L, Long::sum);
+    ScopeMarks marks = ScopeMarks.read(clickHouse, batch.stream().map(Task::scope).toList());
+    Update.Environment environment =
+        new Update.Environment(cache, beforeStep, /* isLarge= */ true, /* isAudit= */ true);
+    Map<Scope, Mark> results =
+        new Update(clickHouse, organisation, marks, environment, counter).run(batch);
+    counts.forEach((key, rows) -> mismatches.add(new Mismatch(key.scope(), key.table(), rows)));
+    return results;
   }
 
-  private void publish(Instant polledAt, boolean worked) {
-    Instant currentAt = backlog.currentAt(polledAt);
-    if (currentAt.isAfter(worked ? published : published.plus(IDLE_PROGRESS_INTERVAL))) {
-      ByteArrayOutputStream row = new ByteArrayOutputStream();
-      RowBinary.write(currentAt, row);
-      beforeStep.accept("insert");
-      clickHouse.insert("fact_progress (current_at)", "RowBinary", row.toByteArray());
-      published = currentAt;
+  /** The row without an organisation holds for all of them. */
+  private void publish() {
+    Instant polledAt = position.time();
+    if (hasWorked.getAndSet(false) || polledAt.isAfter(publishedAt.plus(IDLE_PROGRESS_INTERVAL))) {
+      Map<String, Instant> progress = new HashMap<>();
+      organisations.forEach((org, organisation) -> progress.put(org, organisation.currentAt()));
+      progress.put("", progress.values().stream().reduce(polledAt, Timeline::min));
+      ByteArrayOutputStream rows = new ByteArrayOutputStream();
+      progress.forEach((org, currentAt) -> FactWriter.append(rows, org, currentAt));
+      insert("fact_progress (org, current_at)", rows.toByteArray());
+      publishedAt = polledAt;
     }
+  }
+
+  private void insert(String table, byte[] rows) {
+    beforeStep.accept("insert");
+    clickHouse.insert(table, "RowBinary", rows);
+  }
+
+  private static void noteErrors(Map<Scope, Mark> results, Map<Scope, String> errors) {
+    results.forEach(
+        (scope, mark) ->
+            errors.compute(scope, (key, old) -> mark.isWritten() ? null : mark.error()));
   }
 
   private static void requireNone(Map<Scope, String> errors) {

@@ -19,6 +19,7 @@ import dev.hookline.schema.objects.RowBinary;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,13 +41,15 @@ record FactTable(
           table(IssueTransitionFact.class, "issue_transitions", "id", "at", "field"),
           table(WorkflowRunFact.class, "workflow_runs", "run_id", "attempt"),
           table(AgentFact.class, "agents", "source", "account_id"),
-          table(WorkflowJobFact.class, "workflow_jobs", "job_id", "attempt"),
+          table(WorkflowJobFact.class, "workflow_jobs", "run_id", "job_id", "attempt"),
           table(TeamFact.class, "teams", "team", "person", "member_from"));
 
-  private static final int USUAL_ROW_BYTES = 512;
+  private static final Map<Class<?>, FactTable> BY_TYPE =
+      ALL.stream().collect(Collectors.toMap(FactTable::type, table -> table));
 
-  /** A fact in RowBinary: the columns that identify it, and all columns. */
-  record Row(byte[] key, byte[] content) {}
+  static FactTable of(Fact fact) {
+    return BY_TYPE.get(fact.getClass());
+  }
 
   private static FactTable table(Class<? extends Fact> type, String name, String... key) {
     return new FactTable(type, "fact_" + name, ObjectType.columnsOf(type), Set.of(key));
@@ -54,20 +57,6 @@ record FactTable(
 
   String columnNames() {
     return columns.stream().map(ObjectType.Column::name).collect(Collectors.joining(", "));
-  }
-
-  Row encode(Fact fact) {
-    ByteArrayOutputStream identity = new ByteArrayOutputStream();
-    ByteArrayOutputStream content = new ByteArrayOutputStream(USUAL_ROW_BYTES);
-    ObjectType.visitValues(
-        fact,
-        (column, value) -> {
-          write(column, value, content);
-          if (key.contains(column.name())) {
-            write(column, value, identity);
-          }
-        });
-    return new Row(identity.toByteArray(), content.toByteArray());
   }
 
   /** Returns the content of a row that deletes a fact. */
@@ -89,7 +78,7 @@ record FactTable(
     return false;
   }
 
-  private void write(ObjectType.Column column, @Nullable Object value, ByteArrayOutputStream out) {
+  void write(ObjectType.Column column, @Nullable Object value, ByteArrayOutputStream out) {
     if (column.nullable()) {
       RowBinary.write(value == null, out);
     } else if (value == null) {

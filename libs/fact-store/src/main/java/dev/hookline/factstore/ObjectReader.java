@@ -2,69 +2,70 @@ package dev.hookline.factstore;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.ObjectType;
-import dev.hookline.model.ObjectTypes;
-import dev.hookline.schema.objects.Literals;
 import dev.hookline.schema.objects.RowBinary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Reads the newest version of an organisation's objects. */
-record ObjectReader(ClickHouseClient clickHouse, String org) {
+/** Reads the newest version of an organisation's objects. They share their equal strings. */
+final class ObjectReader {
 
-  static ObjectType type(Class<? extends ModelObject> record) {
-    return ObjectTypes.all().stream().filter(t -> t.type() == record).findFirst().orElseThrow();
+  /** The heap of an object without its strings, with what the rules derive from it. */
+  private static final int OBJECT_BYTES = 350;
+
+  private static final int STRING_BYTES = 48;
+
+  private final ClickHouseClient clickHouse;
+  private final String org;
+  private final LongConsumer heap;
+  private final Map<String, String> strings = new HashMap<>();
+
+  /** Tells {@code heap} the estimated bytes of all that it reads. */
+  ObjectReader(ClickHouseClient clickHouse, String org, LongConsumer heap) {
+    this.clickHouse = clickHouse;
+    this.org = org;
+    this.heap = heap;
   }
 
-  static boolean hasRepository(ObjectType type) {
-    return type.columns().stream().anyMatch(column -> column.name().equals("repo_id"));
+  /** Returns a query for some columns of the objects that meet a condition. */
+  Sql select(String columns, Class<? extends ModelObject> type, Sql condition) {
+    String select =
+        "SELECT %s FROM %s FINAL WHERE org = {org:String} AND (%%s)"
+            .formatted(columns, ObjectTable.of(type).name());
+    return Conditions.format(select, condition).bind("org", org);
   }
 
-  /** Returns a query for some columns of the objects that meet an SQL condition. */
-  String select(String columns, Class<? extends ModelObject> record, String condition) {
-    return "SELECT %s FROM %s FINAL WHERE org = %s AND (%s)"
-        .formatted(columns, type(record).table(), Literals.of(org), condition);
-  }
-
-  <T extends ModelObject> List<T> read(Class<T> record, String condition) {
-    return read(record, condition, new HashMap<>());
-  }
-
-  /**
-   * Reads objects that share equal strings, which are most of their heap.
-   *
-   * @param strings those read so far; gets the new ones
-   */
-  <T extends ModelObject> List<T> read(
-      Class<T> record, String condition, Map<String, String> strings) {
-    UnaryOperator<String> intern =
-        text -> {
-          String known = strings.putIfAbsent(text, text);
-          return known == null ? text : known;
-        };
-    String columns =
-        type(record).columns().stream()
-            .map(ObjectType.Column::name)
-            .collect(Collectors.joining(", "));
+  <T extends ModelObject> List<T> read(Class<T> type, Sql condition) {
     List<T> objects = new ArrayList<>();
     clickHouse.binaryRows(
-        Sql.of(select(columns, record, condition)),
-        in -> objects.add(RowBinary.read(record, in, intern)));
+        select(String.join(", ", ObjectTable.of(type).columns()), type, condition),
+        in -> {
+          heap.accept(OBJECT_BYTES);
+          objects.add(RowBinary.read(type, in, this::intern));
+        });
     return objects;
   }
 
-  /**
-   * Reads the catalog.
-   *
-   * @throws IllegalArgumentException if it is not valid
-   */
-  Catalog catalog() {
-    return StoredCatalog.read(clickHouse, org);
+  <T extends ModelObject> Map<RepositoryKey, List<T>> byRepository(Class<T> type, Sql condition) {
+    return read(type, condition).stream().collect(Collectors.groupingBy(RepositoryKey::of));
+  }
+
+  /** Returns the first column of a query. The query may use <code>{org:String}</code>. */
+  List<String> strings(Sql query) {
+    return clickHouse.strings(query.bind("org", org));
+  }
+
+  private String intern(String text) {
+    String known = strings.putIfAbsent(text, text);
+    if (known != null) {
+      return known;
+    }
+    heap.accept(STRING_BYTES + (long) text.length());
+    return text;
   }
 }

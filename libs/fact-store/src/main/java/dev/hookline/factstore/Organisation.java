@@ -1,267 +1,264 @@
 package dev.hookline.factstore;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.facts.deployment.RepositoryNames;
-import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.failure.MergedIncidents;
-import dev.hookline.facts.people.People;
-import dev.hookline.facts.scope.CorrectionScopes;
-import dev.hookline.factstore.Inserts.Touch;
-import dev.hookline.model.Account;
-import dev.hookline.model.DeploymentReport;
-import dev.hookline.model.Incident;
-import dev.hookline.model.Issue;
-import dev.hookline.model.IssueTransition;
-import dev.hookline.model.ModelObject;
-import dev.hookline.model.ObjectType;
-import dev.hookline.model.ObjectTypes;
-import dev.hookline.model.Repository;
-import dev.hookline.model.TeamChange;
-import dev.hookline.schema.objects.Literals;
+import dev.hookline.facts.issue.StatusCategories;
+import dev.hookline.facts.scope.DeliveryScope;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.facts.scope.ScopeRouter;
+import dev.hookline.factstore.Backlog.Task;
+import dev.hookline.factstore.InsertLog.InsertedRows;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the scopes of an organisation share, and which objects belong to which. Immutable. */
+/**
+ * Turns the inserts of one organisation into tasks for its scopes. One thread calls {@link #add}
+ * and {@link #plan}. Any thread may read.
+ */
 final class Organisation {
 
-  static final String TEAMS = "teams";
-  static final String DELIVERY = "delivery/";
-  static final String ISSUES = "issues/";
-  static final String CI = "ci/";
-
   /**
-   * The input of a delivery scope.
+   * What the rules need beside the objects of a scope.
    *
-   * @param units its repositories, with their default branches
-   * @param routed its incidents and reports
+   * @param error why no scope can be computed, such as an invalid catalog
    */
-  record Plan(Map<Unit, String> units, Set<ModelObject> routed) {}
+  record Context(Catalog catalog, ScopeRouter router, @Nullable RuntimeException error) {}
 
-  final ObjectReader reader;
-  final Catalog catalog;
-  final People people;
-  private final Catalog withCurrentNames;
+  /** Computing an object in memory costs about this many times less than reading it. */
+  private static final int CACHED_SPEEDUP = 5;
 
-  /** The catalog without the corrections that name things in several scopes. */
-  Catalog deliveryCatalog = Catalog.DEFAULT;
+  final Backlog backlog = new Backlog(this::cost, System::nanoTime);
 
-  private final CorrectedObjects corrected;
-  private final Map<Unit, Repository> repositories = new HashMap<>();
+  /** Those of each scope of issues, from its last full computation. */
+  final Map<Scope, StatusCategories> statusCategories = new ConcurrentHashMap<>();
 
-  /** By the name of the scope, for the parts about issues and CI. */
-  final Map<String, Unit> units = new HashMap<>();
+  /** Why scopes do not fit the heap. They are not loaded again until a start or a new catalog. */
+  final Map<Scope, String> tooLarge = new ConcurrentHashMap<>();
 
-  final Map<String, Plan> plans = new HashMap<>();
+  private final ClickHouseClient clickHouse;
+  private final String org;
+  private final ScopeCache cache;
+  private final long incrementalFrom;
+  private final List<InsertedRows> inserted = new ArrayList<>();
+  private final Set<Scope> writtenByOthers = new HashSet<>();
+  private final Map<RepositoryKey, Scope> deliveryScopes = new HashMap<>();
+  private final Map<RepositoryKey, Long> deliveryRows = new HashMap<>();
 
-  /** Why no scope can be computed, such as an invalid catalog. */
-  final @Nullable RuntimeException error;
+  /** The rows that were inserted for each scope. That is at least the number of its objects. */
+  private final Map<Scope, Long> sizes = new ConcurrentHashMap<>();
 
-  private final Map<Class<?>, List<? extends ModelObject>> shared = new HashMap<>();
-  private final Map<Unit, String> deliveryScopes = new HashMap<>();
+  private ObjectCache shared = new ObjectCache();
+  private volatile Context context;
+  private boolean comparesAll = true;
+  private Instant plannedUntil;
 
-  private Organisation(ObjectReader reader, @Nullable Organisation before, List<Touch> touches) {
-    this.reader = reader;
-    Set<String> tables = touches.stream().map(Touch::table).collect(Collectors.toSet());
-    boolean all = before == null || before.error != null || tables.contains(Inserts.CATALOGS);
-    RuntimeException failure = null;
-    Catalog read = before == null ? Catalog.DEFAULT : before.catalog;
-    try {
-      read = all ? reader.catalog() : read;
-    } catch (IllegalArgumentException e) {
-      failure = e;
+  /** The organisation has no inserts before {@code since}. */
+  Organisation(
+      ClickHouseClient clickHouse,
+      String org,
+      ScopeCache cache,
+      long incrementalFrom,
+      Instant since) {
+    this.plannedUntil = since;
+    this.clickHouse = clickHouse;
+    this.org = org;
+    this.cache = cache;
+    this.incrementalFrom = incrementalFrom;
+    this.context = new Context(Catalog.DEFAULT, new ScopeRouter(org, Catalog.DEFAULT), null);
+  }
+
+  /** Forgets what it has read, because rows may have vanished. All rows must be added again. */
+  void reset() {
+    comparesAll = true;
+    inserted.clear();
+    deliveryRows.clear();
+    sizes.replaceAll((scope, size) -> 0L);
+  }
+
+  void add(InsertedRows rows) {
+    inserted.add(rows);
+  }
+
+  void addWrittenByOthers(Scope scope) {
+    writtenByOthers.add(scope);
+  }
+
+  /** Adds the tasks for all inserts so far. If ClickHouse fails, the next call adds them. */
+  void plan(Instant polledAt) {
+    if (comparesAll || !inserted.isEmpty()) {
+      List<Task> tasks = new ArrayList<>();
+      boolean hasCatalog =
+          inserted.stream().anyMatch(rows -> rows.table().equals(InsertLog.CATALOGS));
+      route(comparesAll || hasCatalog || context.error() != null, tasks);
+      inserted.forEach(rows -> addTasks(rows, tasks));
+      backlog.addAll(tasks, updateDeliveryScopes(tasks));
+      inserted.clear();
+      comparesAll = false;
     }
-    this.catalog = read;
-    if (before != null) {
-      shared.putAll(before.shared);
-      units.putAll(before.units);
+    backlog.addAll(writtenByOthers.stream().map(this::compare).toList(), Set.of());
+    writtenByOthers.clear();
+    plannedUntil = polledAt;
+  }
+
+  /** Returns the time before which all inserts are in the facts. */
+  Instant currentAt() {
+    return backlog.currentAt(plannedUntil);
+  }
+
+  Context context() {
+    return context;
+  }
+
+  List<Scope> smallScopes() {
+    return sizes.keySet().stream().filter(scope -> !isLarge(scope)).toList();
+  }
+
+  boolean isLarge(Scope scope) {
+    return size(scope) > Backlog.MAX_BATCH_OBJECTS;
+  }
+
+  /** Returns whether a scope is so big that an event should not read all its objects. */
+  boolean isIncremental(Scope scope) {
+    return size(scope) >= incrementalFrom;
+  }
+
+  private long size(Scope scope) {
+    return sizes.getOrDefault(scope, 0L);
+  }
+
+  private long cost(Task task) {
+    Scope scope = task.scope();
+    if (!isIncremental(scope) || !task.ids().isComplete()) {
+      return size(scope);
+    } else if (!scope.is(Scope.DELIVERY)) {
+      return incrementalFrom;
     }
-    readShared(all, tables);
-    this.withCurrentNames =
-        catalog.withRepositoryNames(new RepositoryNames(repositoryNames())::currentName);
-    this.corrected =
-        (before == null ? CorrectedObjects.NONE : before.corrected)
-            .refresh(reader, catalog, table -> all || tables.contains(table));
-    this.people = People.of(catalog, shared(Account.class), shared(TeamChange.class));
-    repositoryNames().stream()
-        .sorted(
-            Comparator.comparingLong((Repository one) -> one.origin().version())
-                .thenComparing(Repository::name))
-        .forEach(one -> repositories.put(Unit.of(one), one));
-    for (Touch touch : touches) {
-      if (touch.isOfUnit()) {
-        units.put(touch.unit().scope(ISSUES), touch.unit());
-        units.put(touch.unit().scope(CI), touch.unit());
-      }
-    }
-    try {
-      route();
+    return cache.contains(scope) ? size(scope) / CACHED_SPEEDUP : size(scope);
+  }
+
+  /** Gives the changed shared objects to the router, or all of them to a new router. */
+  private void route(boolean fromNothing, List<Task> tasks) {
+    Context previous = context;
+    try (ScopeCache.Reservation heap = cache.reserve(/* large= */ true)) {
+      Catalog catalog = fromNothing ? StoredCatalog.read(clickHouse, org) : previous.catalog();
+      ScopeRouter router = fromNothing ? new ScopeRouter(org, catalog) : previous.router();
+      ObjectCache objects = fromNothing ? new ObjectCache() : shared;
+      ChangedIds ids =
+          fromNothing ? ChangedIds.ALL : ChangedIds.sum(inserted.stream().map(InsertedRows::ids));
+      ObjectReader reader = new ObjectReader(clickHouse, org, heap);
+      ObjectCache.Delta delta =
+          objects.refresh(reader, Selections.shared(reader, catalog, ids), ids);
+      inserted.stream()
+          .filter(InsertedRows::isOfDelivery)
+          .forEach(rows -> deliveryRows.putIfAbsent(rows.repository(), 0L));
+      ScopeRouter.Changed changed =
+          router.apply(delta.removed(), delta.added(), deliveryRows.keySet());
+      shared = objects;
+      context = new Context(catalog, router, null);
+      addTasks(changed, fromNothing, tasks);
+    } catch (ClickHouseException e) {
+      throw e;
     } catch (RuntimeException e) {
-      failure = e;
+      context = new Context(previous.catalog(), previous.router(), e);
     }
-    this.error = failure;
-  }
-
-  /** Reads again what the inserts may have changed, or everything if there is no earlier state. */
-  static Organisation read(
-      ObjectReader reader, @Nullable Organisation before, List<Touch> touches) {
-    return before != null && touches.isEmpty() ? before : new Organisation(reader, before, touches);
-  }
-
-  private void readShared(boolean all, Set<String> tables) {
-    for (ObjectType type : ObjectTypes.all()) {
-      boolean isShared = !ObjectReader.hasRepository(type) || type.type() == Repository.class;
-      if (isShared && (all || tables.contains(type.table()))) {
-        shared.put(type.type(), reader.read(type.type(), "true"));
-      }
-    }
-    shared.put(Incident.class, MergedIncidents.resolveAll(shared(Incident.class)));
-    if (all || tables.contains("issues")) {
-      // This finds more than the incidents. The rules decide.
-      String condition =
-          "arrayExists(word -> positionCaseInsensitiveUTF8(concat(type, ' ', arrayStringConcat(labels, ' ')), word) > 0, %s)"
-              .formatted(
-                  Literals.of(
-                      Stream.concat(
-                              catalog.incidents().labels().requiredTexts().stream(),
-                              catalog.incidents().types().requiredTexts().stream())
-                          .toList()));
-      shared.put(Issue.class, reader.read(Issue.class, condition));
-      String ids = reader.select("source, id", Issue.class, condition);
-      shared.put(
-          IssueTransition.class,
-          reader.read(IssueTransition.class, "(source, issue_id) IN (" + ids + ")"));
+    if (fromNothing || context.error() != null) {
+      tooLarge.clear();
+      tasks.add(compare(new Scope(org, Scope.TEAMS)));
+      sizes.keySet().stream()
+          .filter(scope -> comparesAll || dependsOnChange(scope, previous))
+          .forEach(scope -> tasks.add(compare(scope)));
     }
   }
 
-  private void route() {
-    ServiceDirectory directory =
-        new ServiceDirectory(catalog, repositoryNames(), shared(DeploymentReport.class));
-    List<ModelObject> named = new ArrayList<>();
-    shared.values().forEach(named::addAll);
-    corrected.byType().values().forEach(named::addAll);
-    CorrectionScopes corrections = new CorrectionScopes(directory, named);
-    deliveryCatalog = corrections.catalog();
-    for (Unit unit : units.values()) {
-      String scope =
-          DELIVERY + directory.scopeOf(ServiceDirectory.key(unit.source(), unit.repoId()));
-      Repository repository = repositories.get(unit);
-      deliveryScopes.put(unit, scope);
-      plan(scope).units().put(unit, repository == null ? "" : repository.defaultBranch());
+  /** Returns whether a new context may change the facts of a scope. */
+  private boolean dependsOnChange(Scope scope, Context previous) {
+    if (previous.error() != null || context.error() != null || scope.is(Scope.DELIVERY)) {
+      return true;
     }
-    Map<List<?>, List<IssueTransition>> histories =
-        shared(IssueTransition.class).stream()
-            .collect(Collectors.groupingBy(one -> List.of(one.origin().source(), one.issueId())));
-    Set<Class<?>> unrouted =
-        Set.of(Account.class, TeamChange.class, Repository.class, IssueTransition.class);
-    shared.forEach(
-        (type, objects) -> {
-          for (ModelObject object : unrouted.contains(type) ? List.<ModelObject>of() : objects) {
-            Set<ModelObject> routed = plan(DELIVERY + corrections.scopeOf(object)).routed();
-            routed.add(object);
-            if (object instanceof Issue issue) {
-              routed.addAll(
-                  histories.getOrDefault(List.of(issue.origin().source(), issue.id()), List.of()));
-            }
+    return !scope.is(Scope.TEAMS)
+        && (!previous
+                .router()
+                .nameOf(scope.repository())
+                .equals(context.router().nameOf(scope.repository()))
+            || (scope.is(Scope.ISSUES)
+                && !previous.catalog().issues().equals(context.catalog().issues())));
+  }
+
+  private void addTasks(ScopeRouter.Changed changed, boolean fromNothing, List<Task> tasks) {
+    List<Scope> scopes = new ArrayList<>();
+    changed.scopes().forEach(name -> scopes.add(new Scope(org, Scope.DELIVERY + name)));
+    if (changed.people()) {
+      scopes.add(new Scope(org, Scope.TEAMS));
+    }
+    for (Scope scope : scopes) {
+      sizes.putIfAbsent(scope, 0L);
+      tasks.add(fromNothing ? compare(scope) : Task.rerouted(scope, plannedUntil));
+    }
+    // The name is in each row, and decides which workflows deploy.
+    for (RepositoryKey key : fromNothing ? Set.<RepositoryKey>of() : changed.renamed()) {
+      Stream.of(Scope.of(org, Scope.CI, key), Scope.of(org, Scope.ISSUES, key), deliveryScope(key))
+          .filter(sizes::containsKey)
+          .forEach(scope -> tasks.add(compare(scope)));
+    }
+  }
+
+  private void addTasks(InsertedRows rows, List<Task> tasks) {
+    RepositoryKey key = rows.repository();
+    boolean isOfCi = rows.group().equals(ObjectTable.RUNS);
+    if (isOfCi || rows.group().equals(ObjectTable.ISSUES)) {
+      Scope scope = Scope.of(org, isOfCi ? Scope.CI : Scope.ISSUES, key);
+      sizes.merge(scope, rows.rows(), Long::sum);
+      tasks.add(rows.table().equals(InsertLog.MOVED_ISSUES) ? compare(scope) : update(scope, rows));
+    }
+    if (rows.isOfDelivery() && (!isOfCi || !context.router().deployingWorkflows(key).isEmpty())) {
+      // Most jobs are of workflows that do not deploy.
+      boolean counts = !isOfCi || rows.table().equals(ObjectTable.RUNS);
+      deliveryRows.merge(key, counts ? rows.rows() : 0, Long::sum);
+      tasks.add(update(deliveryScope(key), rows));
+    }
+  }
+
+  /** Sums up the size of each delivery scope with a task, and returns those that were regrouped. */
+  private Set<Scope> updateDeliveryScopes(List<Task> tasks) {
+    Set<Scope> regrouped = new HashSet<>();
+    for (Scope scope : tasks.stream().map(Task::scope).distinct().toList()) {
+      if (scope.is(Scope.DELIVERY)) {
+        DeliveryScope delivery = context.router().scope(scope.key());
+        long size = delivery.routedObjects();
+        for (RepositoryKey key : delivery.repositories()) {
+          size += deliveryRows.getOrDefault(key, 0L);
+          Scope previous = deliveryScopes.put(key, scope);
+          if (previous != null && !previous.equals(scope)) {
+            regrouped.addAll(List.of(previous, scope));
           }
-        });
-  }
-
-  private Plan plan(String scope) {
-    return plans.computeIfAbsent(scope, name -> new Plan(new HashMap<>(), new HashSet<>()));
-  }
-
-  /** Returns the names of the scopes to compute again, each with its number of new objects. */
-  Map<String, Long> changedSince(@Nullable Organisation before, List<Touch> touches) {
-    Map<String, Long> changed = new HashMap<>();
-    for (Touch touch : touches) {
-      scopesOf(touch).forEach(scope -> changed.merge(scope, touch.rows(), Long::sum));
-    }
-    Set<String> others = new HashSet<>(plans.keySet());
-    others.add(TEAMS);
-    if (before != null) {
-      others.addAll(before.plans.keySet());
-      // Such as for a new incident or report.
-      others.stream()
-          .filter(scope -> !Objects.equals(plans.get(scope), before.plans.get(scope)))
-          .forEach(scope -> changed.putIfAbsent(scope, 1L));
-      if (error != null || before.error != null) {
-        others.addAll(units.keySet());
-      } else if (common().equals(before.common())) {
-        others.clear();
+        }
+        sizes.put(scope, size);
       }
-      boolean issueWordsChanged = !catalog.issues().equals(before.catalog.issues());
-      units.forEach(
-          (scope, unit) -> {
-            if (!name(unit).equals(before.name(unit))
-                || (issueWordsChanged && scope.startsWith(ISSUES))) {
-              others.add(scope);
-            }
-          });
     }
-    others.forEach(scope -> changed.putIfAbsent(scope, 0L));
-    return changed;
+    regrouped.forEach(scope -> tasks.add(compare(scope)));
+    return regrouped;
   }
 
-  private List<String> scopesOf(Touch touch) {
-    List<String> scopes = new ArrayList<>();
-    boolean isCi = touch.table().startsWith("workflow_");
-    if (isCi) {
-      scopes.add(touch.unit().scope(CI));
-    } else if (touch.table().equals("issues")) {
-      scopes.add(touch.unit().scope(ISSUES));
-    }
-    if (isCi
-        ? !deployingWorkflows(touch.unit()).isEmpty()
-        : Batch.DELIVERY_TYPES.stream().anyMatch(type -> type.table().equals(touch.table()))) {
-      scopes.add(deliveryScopes.getOrDefault(touch.unit(), DELIVERY));
-    }
-    return scopes;
+  private Scope deliveryScope(RepositoryKey key) {
+    return new Scope(org, Scope.DELIVERY + context.router().scopeOf(key));
   }
 
-  /** Every event writes its account and repository again. This is what matters of them. */
-  private List<?> common() {
-    Set<List<?>> names = new HashSet<>();
-    repositories.forEach((unit, repository) -> names.add(List.of(unit, repository.name())));
-    repositoryNames().forEach(one -> names.add(List.of(Unit.of(one), "ever", one.name())));
-    for (Account account : shared(Account.class)) {
-      String source = account.origin().source();
-      names.add(
-          List.of(
-              source,
-              account.accountId(),
-              people.byId(source, account.accountId()),
-              people.byLogin(source, account.login(), false)));
-    }
-    return List.of(withCurrentNames, deliveryCatalog.corrections(), names, people.memberships());
+  private Task update(Scope scope, InsertedRows rows) {
+    return comparesAll
+        ? compare(scope)
+        : new Task(scope, plannedUntil, rows.ids(), /* isRerouted= */ false, /* isUrgent= */ true);
   }
 
-  /** Returns each repository once for each name that it has had. */
-  List<Repository> repositoryNames() {
-    return shared(Repository.class);
-  }
-
-  /** Returns a unit's newest name; empty if it is not known. */
-  String name(Unit unit) {
-    Repository repository = repositories.get(unit);
-    return repository == null ? "" : repository.name();
-  }
-
-  List<Catalog.Rule> deployingWorkflows(Unit unit) {
-    return withCurrentNames.rulesFor(name(unit)).stream()
-        .filter(rule -> rule.by() == Catalog.By.WORKFLOW)
-        .toList();
-  }
-
-  private <T> List<T> shared(Class<T> type) {
-    return shared.getOrDefault(type, List.of()).stream().map(type::cast).toList();
+  private Task compare(Scope scope) {
+    return Task.compare(scope, plannedUntil);
   }
 }

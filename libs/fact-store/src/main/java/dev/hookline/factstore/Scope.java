@@ -1,8 +1,6 @@
 package dev.hookline.factstore;
 
-import dev.hookline.schema.objects.Literals;
-import java.util.Collection;
-import java.util.stream.Collectors;
+import dev.hookline.facts.scope.RepositoryKey;
 
 /**
  * Objects whose facts are computed together.
@@ -11,10 +9,34 @@ import java.util.stream.Collectors;
  */
 public record Scope(String org, String name) {
 
-  /** Returns an SQL condition for the rows of at least one scope. */
-  static String condition(Collection<Scope> scopes) {
-    return scopes.stream()
-        .map(scope -> "(" + Literals.of(scope.org) + ", " + Literals.of(scope.name) + ")")
-        .collect(Collectors.joining(", ", "(org, scope) IN (", ")"));
+  static final String TEAMS = "teams";
+  static final String DELIVERY = "delivery/";
+  static final String ISSUES = "issues/";
+  static final String CI = "ci/";
+
+  /** Returns the scope of a repository's {@link #ISSUES} or {@link #CI}. */
+  static Scope of(String org, String kind, RepositoryKey repository) {
+    return new Scope(
+        org, kind + repository.source() + "/" + Long.toUnsignedString(repository.repoId()));
+  }
+
+  /** Returns one of the constants, for a scope that this version knows. */
+  String kind() {
+    return name.contains("/") ? name.substring(0, name.indexOf('/') + 1) : name;
+  }
+
+  boolean is(String kind) {
+    return kind().equals(kind);
+  }
+
+  /** Returns the name without its kind. */
+  String key() {
+    return name.substring(name.indexOf('/') + 1);
+  }
+
+  /** Returns the repository of a scope of issues or CI. */
+  RepositoryKey repository() {
+    String[] parts = name.split("/", 3);
+    return new RepositoryKey(parts[1], Long.parseUnsignedLong(parts[2]));
   }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.model.Repository;
-import dev.hookline.schema.objects.Literals;
 import java.util.List;
 import java.util.Map;
 
@@ -19,9 +19,8 @@ public final class StoredCatalog {
 
   /** Returns the catalog as JSON, or an empty object if there is none. */
   public static String document(ClickHouseClient clickHouse, String org) {
-    String document =
-        clickHouse.text(
-            "SELECT document FROM catalogs FINAL WHERE org = " + Literals.of(org), "RawBLOB");
+    Sql query = Sql.of("SELECT document FROM catalogs FINAL WHERE org = {org:String}");
+    String document = clickHouse.text(query.bind("org", org), "RawBLOB");
     return document.isEmpty() ? "{}" : document;
   }
 
@@ -43,7 +42,7 @@ public final class StoredCatalog {
   /** Returns a catalog with each repository under the name that it has in its newest event. */
   public static Catalog withCurrentNames(ClickHouseClient clickHouse, String org, Catalog catalog) {
     List<Repository> repositories =
-        new ObjectReader(clickHouse, org).read(Repository.class, "true");
+        new ObjectReader(clickHouse, org, bytes -> {}).read(Repository.class, Conditions.ALL);
     return catalog.withRepositoryNames(new RepositoryNames(repositories)::currentName);
   }
 }

@@ -16,11 +16,11 @@ class FactStoreFaultsIT extends FactStoreFixture {
   void aKillBeforeAnyInsertShowsAndIsRepaired() {
     for (int kill = 1; kill <= 5; kill++) {
       insert(issue(1, 7, "title " + kill), deployment("environment " + kill));
-      assertThatThrownBy(new FactStore(writer, atInsert(kill, FactStoreFaultsIT::kill))::update)
+      assertThatThrownBy(store(atInsert(kill, FactStoreFaultsIT::kill))::update)
           .hasMessage("killed");
       assertThat(run("SELECT count() FROM fact_scopes FINAL WHERE state = 'writing'"))
           .containsExactly(kill == 1 || kill == 5 ? "0" : "2");
-      assertThat(isWhole()).isEqualTo(kill == 1 || kill == 5);
+      assertThat(isConsistent()).isEqualTo(kill == 1 || kill == 5);
       FactStore.updateAll(writer);
 
       assertThat(run(TITLES)).containsExactly("title " + kill);
@@ -38,9 +38,9 @@ class FactStoreFaultsIT extends FactStoreFixture {
           store.update();
         };
     Consumer<String> paused = atInsert(2, pause).andThen(atInsert(3, FactStoreFaultsIT::kill));
-    assertThatThrownBy(new FactStore(writer, paused)::update).hasMessage("killed");
+    assertThatThrownBy(store(paused)::update).hasMessage("killed");
     assertThat(run(TITLES)).containsExactly("newest", "deleted later");
-    assertThat(isWhole()).as("with the late row").isFalse();
+    assertThat(isConsistent()).as("with the late row").isFalse();
     store.update();
 
     assertThat(run(TITLES)).containsExactly("newest");
@@ -70,8 +70,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
   void aScopeThatThrowsIsReportedAndStopsNoOther() {
     insert(issue(1, 7, "second"), issue(2, 8, "other"));
     FactStore failing =
-        new FactStore(
-            writer,
+        store(
             step -> {
               if (step.equals("issues/github/7")) {
                 throw new IllegalStateException("a bug");
@@ -81,7 +80,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
 
     assertThat(run(TITLES)).containsExactly("first", "other");
     assertThat(failing.failedScopes()).isOne();
-    assertThat(isWhole()).isTrue();
+    assertThat(isConsistent()).isTrue();
     assertThat(run("SELECT scope, error FROM fact_scopes FINAL WHERE state = 'failed'"))
         .containsExactly("issues/github/7\tjava.lang.IllegalStateException: a bug");
     store.update();
@@ -105,11 +104,11 @@ class FactStoreFaultsIT extends FactStoreFixture {
   void aReaderNoticesAnUpdateDuringItsQuery() {
     FactReads reads = new FactReads(writer);
     long begin = reads.begin("acme").orElseThrow();
-    assertThat(reads.isWhole("acme", begin)).isTrue();
+    assertThat(reads.isConsistent("acme", begin)).isTrue();
     insert(issue(1, 7, "second"));
     store.update();
 
-    assertThat(reads.isWhole("acme", begin)).isFalse();
+    assertThat(reads.isConsistent("acme", begin)).isFalse();
   }
 
   @Test

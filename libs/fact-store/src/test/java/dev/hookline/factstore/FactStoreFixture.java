@@ -15,6 +15,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,22 +37,26 @@ abstract class FactStoreFixture {
   @BeforeEach
   void start() {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
-    store = new FactStore(writer, steps::add);
+    store = store(steps::add);
     insert(repository("acme/shop"), issue(1, 7, "first"));
     store.update();
     assertThat(run(TITLES)).containsExactly("first");
     steps.clear();
   }
 
+  static FactStore store(Consumer<String> beforeStep) {
+    return new FactStore(writer, FactStore.Limits.DEFAULT, beforeStep);
+  }
+
   static void assertCurrent() {
     assertThat(FactStore.differences(writer)).isEmpty();
     assertThat(run("SELECT scope FROM fact_scopes FINAL WHERE state <> 'written'")).isEmpty();
-    assertThat(isWhole()).isTrue();
+    assertThat(isConsistent()).isTrue();
   }
 
-  static boolean isWhole() {
+  static boolean isConsistent() {
     FactReads reads = new FactReads(writer);
-    return reads.begin("acme").stream().anyMatch(begin -> reads.isWhole("acme", begin));
+    return reads.begin("acme").stream().anyMatch(begin -> reads.isConsistent("acme", begin));
   }
 
   Origin origin() {

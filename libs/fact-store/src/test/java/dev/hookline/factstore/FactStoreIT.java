@@ -15,7 +15,9 @@ import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventLoader;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FactStoreIT extends FactStoreFixture {
@@ -35,6 +37,7 @@ class FactStoreIT extends FactStoreFixture {
                 "SELECT name FROM system.tables WHERE database = currentDatabase()"
                     + " AND engine_full LIKE '%enable_block_number_column = 1%'"))
         .containsAll(ObjectTypes.all().stream().map(type -> type.table()).toList());
+    assertThat(ObjectTable.ALL).hasSameSizeAs(ObjectTypes.all());
   }
 
   @Test
@@ -277,8 +280,7 @@ class FactStoreIT extends FactStoreFixture {
     String progress = "SELECT max(current_at) > '%s' FROM fact_progress";
     FactStore[] both = new FactStore[1];
     both[0] =
-        new FactStore(
-            writer,
+        store(
             step -> {
               if (step.equals("issues/github/9")) {
                 insert(issue(1, 7, "meanwhile"));
@@ -305,8 +307,7 @@ class FactStoreIT extends FactStoreFixture {
   @Test
   void aNewObjectGoesAheadOfTheComparisonAfterAStart() {
     issues("100 + number", 600, false);
-    new FactStore(
-            writer,
+    store(
             step -> {
               if (steps.isEmpty()) {
                 insert(issue(2, 8, "new"));
@@ -318,6 +319,62 @@ class FactStoreIT extends FactStoreFixture {
     steps.removeIf("insert"::equals);
     assertThat(steps).hasSizeGreaterThan(600);
     assertThat(steps.indexOf("issues/github/8")).as("right after the first batch").isEqualTo(200);
+  }
+
+  @Test
+  void anOrganisationTakesTurnsWithABusyOneAndHasItsOwnProgress() {
+    issues("100 + number", 600, false);
+    String progress = "SELECT org FROM fact_progress FINAL WHERE current_at > '2026-01-01'";
+    List<String> currentMeanwhile = new ArrayList<>();
+    run("TRUNCATE TABLE fact_progress");
+    run("INSERT INTO issues (org, source, repo_id, id) VALUES ('quiet', 'jira', 1, 1)");
+
+    store(
+            step -> {
+              if (step.startsWith("issues/") && steps.add(step) && steps.size() == 400) {
+                currentMeanwhile.addAll(run(progress));
+              }
+            })
+        .update();
+
+    assertThat(steps.indexOf("issues/jira/1")).isBetween(0, 200);
+    assertThat(currentMeanwhile).containsExactly("quiet");
+    assertThat(run(progress)).containsExactlyInAnyOrder("", "acme", "quiet");
+  }
+
+  @Test
+  void aScopeThatDoesNotFitTheHeapIsReportedAndStopsNoOther() {
+    issues("9", 10_000, true);
+    insert(issue(1, 7, "second"));
+
+    Map<Scope, String> errors =
+        new FactStore(writer, new FactStore.Limits(2 << 20, 5_000), step -> {}).catchUp();
+
+    assertThat(errors).containsOnlyKeys(new Scope("acme", "issues/github/9"));
+    assertThat(run("SELECT error FROM fact_scopes FINAL WHERE state = 'failed'"))
+        .singleElement()
+        .asString()
+        .contains("more than 2 MiB", "HOOKLINE_WORKER_HEAP");
+    assertThat(run(TITLES)).containsExactly("second");
+    assertThat(isConsistent()).isTrue();
+  }
+
+  @Test
+  void aSweepOfAnErasureChangesOnlyTheScopesOfItsRows() {
+    insert(issue(2, 8, "by ann"));
+    store.update();
+    String block = run("SELECT _block_number FROM issues WHERE id = 2").get(0);
+    steps.clear();
+
+    run(
+        """
+        ALTER TABLE issues UPDATE title = 'by somebody'
+        WHERE id = 2 AND 'erasure changed rows from block %s' != '' SETTINGS mutations_sync = 2"""
+            .formatted(block));
+    store.update();
+
+    assertThat(run(TITLES)).containsExactly("first", "by somebody");
+    assertThat(steps).containsOnly("issues/github/8", "insert");
   }
 
   private static void issues(String repoId, long count, boolean deleted) {

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> transitions) {
 
-  private static final Comparator<IssueTransition> BY_TIME =
+  static final Comparator<IssueTransition> BY_TIME =
       Comparator.comparing(IssueTransition::at)
           .thenComparing(IssueTransition::fromId)
           .thenComparing(IssueTransition::toId)
@@ -41,24 +42,21 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       String project,
       Collection<Issue> issues,
       Collection<IssueTransition> transitions) {
-    Map<Long, List<IssueTransition>> historyByIssue = new HashMap<>();
-    issues.forEach(issue -> historyByIssue.put(issue.id(), new ArrayList<>()));
-    // An event names only the category of the status after a change.
-    Map<String, String> categoryByStatus =
-        new HashMap<>(Map.of("open", "new", "closed", Resolution.DONE));
-    for (IssueTransition transition : transitions.stream().sorted(BY_TIME).toList()) {
-      List<IssueTransition> history = historyByIssue.get(transition.issueId());
-      if (history != null) {
-        boolean isInitial = transition.field().equals(IssueTransition.INITIAL_STATUS);
-        if (!isInitial) {
-          history.add(transition);
-        }
-        if ((isInitial || transition.field().equals("status"))
-            && Resolution.CATEGORIES.contains(transition.toCategory())) {
-          categoryByStatus.put(transition.toId(), transition.toCategory());
-        }
-      }
-    }
+    return compute(catalog, project, issues, transitions, StatusCategories.of(issues, transitions));
+  }
+
+  /** Computes the rows of some issues of a project, with the categories of the whole project. */
+  public static IssueFacts compute(
+      Catalog catalog,
+      String project,
+      Collection<Issue> issues,
+      Collection<IssueTransition> transitions,
+      StatusCategories categories) {
+    Map<Long, List<IssueTransition>> historyByIssue =
+        transitions.stream()
+            .filter(transition -> !transition.field().equals(IssueTransition.INITIAL_STATUS))
+            .sorted(BY_TIME)
+            .collect(Collectors.groupingBy(IssueTransition::issueId));
     List<IssueFact> issueRows = new ArrayList<>();
     List<IssueTransitionFact> transitionRows = new ArrayList<>();
     for (Issue issue : issues.stream().sorted(Comparator.comparingLong(Issue::id)).toList()) {
@@ -66,7 +64,10 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         String key = keyOf(issue, project);
         List<IssueTransitionFact> history =
             history(
-                issue, key, historyByIssue.getOrDefault(issue.id(), List.of()), categoryByStatus);
+                issue,
+                key,
+                historyByIssue.getOrDefault(issue.id(), List.of()),
+                categories.byStatus());
         transitionRows.addAll(history);
         issueRows.add(row(new Resolution(issue, history), key, project, catalog));
       }

@@ -1,0 +1,128 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.ci.CiFacts;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.facts.scope.ScopeRouter;
+import dev.hookline.factstore.ScopeCache.Reservation;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import dev.hookline.model.WorkflowTransition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Loads scopes of CI. A run's facts depend only on its pipeline, and on runs of its commit. */
+record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reservation> heap) {
+
+  /** So many ids fit into one bound value. */
+  static final int RUNS_PER_PAGE = 4_000;
+
+  /** Without FINAL it also finds former relatives, and so do the stored facts. */
+  private static final String RELATIVES =
+      """
+      SELECT DISTINCT arrayJoin(if(parent_run_id = 0, [run_id], [run_id, parent_run_id]))
+      FROM workflow_runs WHERE org = {org:String} AND %1$s AND (
+          %2$s OR (parent_run_id != 0 AND %3$s) OR (sha != '' AND sha IN (
+              SELECT sha FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
+              UNION ALL
+              SELECT sha FROM fact_workflow_runs WHERE %4$s AND %2$s)))""";
+
+  /** The objects of some runs of one repository. */
+  private record Runs(
+      List<WorkflowRun> runs, List<WorkflowJob> jobs, List<WorkflowTransition> transitions) {
+    Runs() {
+      this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+  }
+
+  /** Loads whole scopes. A large scope is loaded later, a page of runs at a time. */
+  Map<Scope, Rules> load(ObjectReader reader, List<Scope> scopes, Predicate<Scope> isLarge) {
+    Map<Scope, Rules> rules = new HashMap<>();
+    Map<RepositoryKey, Runs> small = new HashMap<>();
+    for (Scope scope : scopes) {
+      rules.put(
+          scope,
+          isLarge.test(scope)
+              ? facts -> computeInPages(reader, scope, facts)
+              : rules(scope, small.computeIfAbsent(scope.repository(), key -> new Runs())));
+    }
+    if (!small.isEmpty()) {
+      read(reader, Conditions.ALL, small);
+    }
+    return rules;
+  }
+
+  /** Loads some runs of a scope. They must include their {@link #withRelatives relatives}. */
+  Rules loadRuns(ObjectReader reader, Scope scope, Set<String> runIds) {
+    Runs runs = new Runs();
+    List<String> ids = List.copyOf(runIds);
+    for (int i = 0; i < ids.size(); i += RUNS_PER_PAGE) {
+      List<String> page = ids.subList(i, Math.min(ids.size(), i + RUNS_PER_PAGE));
+      read(reader, Conditions.in("run_id", page), Map.of(scope.repository(), runs));
+    }
+    return rules(scope, runs);
+  }
+
+  private void computeInPages(ObjectReader reader, Scope scope, Consumer<Fact> facts) {
+    Sql repository = Conditions.repositories(List.of(scope.repository()));
+    Set<String> remaining =
+        new LinkedHashSet<>(reader.strings(reader.select("run_id", WorkflowRun.class, repository)));
+    while (!remaining.isEmpty()) {
+      Set<String> runIds =
+          withRelatives(reader, scope, remaining.stream().limit(RUNS_PER_PAGE / 2).toList());
+      runIds.retainAll(remaining);
+      runIds.forEach(remaining::remove);
+      try (Reservation pageHeap = heap.get()) {
+        loadRuns(new ObjectReader(clickHouse, scope.org(), pageHeap), scope, runIds).compute(facts);
+      }
+    }
+  }
+
+  private Rules rules(Scope scope, Runs runs) {
+    String name = router.nameOf(scope.repository());
+    return facts -> CiFacts.compute(name, runs.runs, runs.jobs, runs.transitions).forEach(facts);
+  }
+
+  private static void read(ObjectReader reader, Sql runIds, Map<RepositoryKey, Runs> into) {
+    Sql condition = Conditions.and(Conditions.repositories(into.keySet()), runIds);
+    reader
+        .byRepository(WorkflowRun.class, condition)
+        .forEach((key, runs) -> into.get(key).runs.addAll(runs));
+    reader
+        .byRepository(WorkflowJob.class, condition)
+        .forEach((key, jobs) -> into.get(key).jobs.addAll(jobs));
+    reader
+        .byRepository(WorkflowTransition.class, condition)
+        .forEach((key, transitions) -> into.get(key).transitions.addAll(transitions));
+  }
+
+  /** Returns these runs, and all runs whose facts depend on them or that they depend on. */
+  static Set<String> withRelatives(ObjectReader reader, Scope scope, Collection<String> runIds) {
+    Set<String> found = new HashSet<>(runIds);
+    List<String> unvisited = new ArrayList<>(runIds);
+    while (!unvisited.isEmpty()) {
+      List<String> page = unvisited.subList(0, Math.min(unvisited.size(), RUNS_PER_PAGE));
+      Sql query =
+          Conditions.format(
+              RELATIVES,
+              Conditions.repositories(List.of(scope.repository())),
+              Conditions.in("run_id", page),
+              Conditions.in("parent_run_id", page),
+              ScopeMarks.condition(List.of(scope)));
+      page.clear();
+      reader.strings(query).stream().filter(found::add).forEach(unvisited::add);
+    }
+    return found;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.scope.RepositoryKey;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Makes and combines SQL conditions. Each condition keeps its bound values. */
+final class Conditions {
+
+  static final Sql ALL = Sql.of("true");
+
+  private static final Sql REPOSITORIES =
+      Sql.of(
+          """
+          (source, repo_id) IN (
+              SELECT arrayJoin(arrayZip({sources:Array(String)}, {repo_ids:Array(UInt64)})))""");
+
+  private Conditions() {}
+
+  /** Puts a condition or subquery in the place of each {@code %s}. */
+  static Sql format(String template, Sql... parts) {
+    Map<String, String> parameters = new HashMap<>();
+    Stream.of(parts).forEach(part -> parameters.putAll(part.parameters()));
+    return new Sql(template.formatted(Stream.of(parts).map(Sql::text).toArray()), parameters);
+  }
+
+  static Sql and(Sql first, Sql second) {
+    return format("(%s) AND (%s)", first, second);
+  }
+
+  static Sql union(List<Sql> queries) {
+    String template = String.join(" UNION ALL ", Collections.nCopies(queries.size(), "(%s)"));
+    return format(template, queries.toArray(Sql[]::new));
+  }
+
+  /** ClickHouse converts the values to the type of the column. */
+  static Sql in(String column, Collection<String> values) {
+    return Sql.of("%1$s IN {%1$s_values:Array(String)}".formatted(column))
+        .bind(column + "_values", values);
+  }
+
+  static Sql repositories(Collection<RepositoryKey> keys) {
+    return REPOSITORIES
+        .bind("sources", keys.stream().map(RepositoryKey::source).toList())
+        .bind(
+            "repo_ids",
+            keys.stream().map(key -> new BigInteger(Long.toUnsignedString(key.repoId()))).toList());
+  }
+}

@@ -1,0 +1,94 @@
+package dev.hookline.factstore;
+
+import dev.hookline.factstore.ScopeMarks.Mark;
+import dev.hookline.schema.objects.RowBinary;
+import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Inserts the rows of one update, between two marks for each scope in {@code fact_scopes}. */
+final class FactWriter implements Consumer<StoredRows.Write> {
+
+  private static final int MAX_BUFFERED_BYTES = 16 << 20;
+
+  private final BiConsumer<String, byte[]> insert;
+  private final ScopeMarks marks;
+  private final long writer;
+  private final Map<FactTable, ByteArrayOutputStream> buffers = new IdentityHashMap<>();
+  private final Set<Scope> changed = new HashSet<>();
+  private final Map<Scope, Mark> firstMarks = new HashMap<>();
+  private long bufferedBytes;
+
+  /**
+   * Starts an update.
+   *
+   * @param insert takes a table with its columns, and rows in RowBinary
+   * @param writer the random id of this store
+   */
+  FactWriter(BiConsumer<String, byte[]> insert, ScopeMarks marks, long writer) {
+    this.insert = insert;
+    this.marks = marks;
+    this.writer = writer;
+  }
+
+  @Override
+  public void accept(StoredRows.Write row) {
+    if (changed.add(row.scope())) {
+      firstMarks.put(row.scope(), Mark.WRITING);
+    }
+    ByteArrayOutputStream out =
+        buffers.computeIfAbsent(row.table(), table -> new ByteArrayOutputStream());
+    out.writeBytes(row.content());
+    append(out, row.scope().name(), row.rowId(), marks.version(), writer, row.isDeleted());
+    bufferedBytes += row.content().length;
+    if (bufferedBytes > MAX_BUFFERED_BYTES) {
+      flush();
+    }
+  }
+
+  /** Inserts the remaining rows, and then the marks that say something new. */
+  void finish(Map<Scope, Mark> results) {
+    flush();
+    Map<Scope, Mark> lastMarks = new HashMap<>(results);
+    lastMarks
+        .keySet()
+        .removeIf(scope -> !changed.contains(scope) && marks.of(scope).equals(results.get(scope)));
+    insertMarks(lastMarks, marks.version() + 1);
+  }
+
+  private void flush() {
+    insertMarks(firstMarks, marks.version());
+    firstMarks.clear();
+    for (FactTable table : FactTable.ALL) {
+      ByteArrayOutputStream rows = buffers.remove(table);
+      if (rows != null) {
+        String columns = table.columnNames() + ", scope, row_id, version, writer, is_deleted";
+        insert.accept(table.name() + " (" + columns + ")", rows.toByteArray());
+      }
+    }
+    bufferedBytes = 0;
+  }
+
+  private void insertMarks(Map<Scope, Mark> byScope, long version) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    byScope.forEach(
+        (scope, mark) -> {
+          append(out, scope.org(), scope.name(), mark.state(), mark.error());
+          append(out, version, writer, mark.checksum());
+        });
+    if (out.size() > 0) {
+      insert.accept(ScopeMarks.TABLE, out.toByteArray());
+    }
+  }
+
+  static void append(ByteArrayOutputStream out, Object... values) {
+    for (Object value : values) {
+      RowBinary.write(value, out);
+    }
+  }
+}

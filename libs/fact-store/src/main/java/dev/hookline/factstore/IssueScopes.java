@@ -1,0 +1,60 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.issue.IssueFacts;
+import dev.hookline.facts.issue.StatusCategories;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Loads scopes of issues. An issue keeps its transitions when it moves to another project. */
+final class IssueScopes {
+
+  /** The issues of one project, or some of them. */
+  record Project(List<Issue> issues, List<IssueTransition> transitions) {
+    Rules rules(Catalog catalog, String name, StatusCategories categories) {
+      return facts -> {
+        IssueFacts rows = IssueFacts.compute(catalog, name, issues, transitions, categories);
+        rows.issues().forEach(facts);
+        rows.transitions().forEach(facts);
+      };
+    }
+  }
+
+  private IssueScopes() {}
+
+  /** Loads the issues that meet a condition, of several projects. */
+  static Map<Scope, Project> load(ObjectReader reader, List<Scope> scopes, Sql issueIds) {
+    Sql condition =
+        Conditions.and(
+            Conditions.repositories(scopes.stream().map(Scope::repository).toList()), issueIds);
+    Map<RepositoryKey, List<Issue>> issuesByProject = reader.byRepository(Issue.class, condition);
+    Map<List<?>, List<IssueTransition>> histories =
+        reader.read(IssueTransition.class, transitionsOf(reader, condition)).stream()
+            .collect(
+                Collectors.groupingBy(move -> List.of(move.origin().source(), move.issueId())));
+    Map<Scope, Project> projects = new HashMap<>();
+    for (Scope scope : scopes) {
+      List<Issue> issues = issuesByProject.getOrDefault(scope.repository(), List.of());
+      List<IssueTransition> transitions = new ArrayList<>();
+      for (Issue issue : issues) {
+        transitions.addAll(
+            histories.getOrDefault(List.of(issue.origin().source(), issue.id()), List.of()));
+      }
+      projects.put(scope, new Project(issues, transitions));
+    }
+    return projects;
+  }
+
+  /** Returns the condition for the transitions of the issues that meet a condition. */
+  static Sql transitionsOf(ObjectReader reader, Sql issues) {
+    return Conditions.format(
+        "(source, issue_id) IN (%s)", reader.select("source, id", Issue.class, issues));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.model.ModelObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/** A copy of the objects that meet some conditions. An unchanged object keeps its place. */
+final class ObjectCache {
+
+  /** What a refresh changed. A new version of an object removes the previous version. */
+  record Delta(List<ModelObject> removed, List<ModelObject> added) {
+    boolean isEmpty() {
+      return removed.isEmpty() && added.isEmpty();
+    }
+  }
+
+  private final Map<Class<?>, List<ModelObject>> byType = new LinkedHashMap<>();
+
+  /**
+   * Reads the objects with the changed ids again. If a query fails, the copy stays as it was.
+   *
+   * @param conditions which objects of each type belong in the copy
+   */
+  Delta refresh(
+      ObjectReader reader, Map<Class<? extends ModelObject>, Sql> conditions, ChangedIds changed) {
+    Map<ObjectTable<?>, List<? extends ModelObject>> current = new LinkedHashMap<>();
+    conditions.forEach(
+        (type, condition) -> {
+          ObjectTable<?> table = ObjectTable.of(type);
+          if (changed.affects(table)) {
+            current.put(
+                table, reader.read(type, Conditions.and(condition, changed.condition(table))));
+          }
+        });
+    Delta delta = new Delta(new ArrayList<>(), new ArrayList<>());
+    current.forEach((table, objects) -> replace(table, objects, changed, delta));
+    return delta;
+  }
+
+  List<ModelObject> all() {
+    List<ModelObject> objects = new ArrayList<>();
+    byType.values().forEach(objects::addAll);
+    return objects;
+  }
+
+  int size() {
+    return byType.values().stream().mapToInt(List::size).sum();
+  }
+
+  private void replace(
+      ObjectTable<?> table, List<? extends ModelObject> current, ChangedIds changed, Delta delta) {
+    List<ModelObject> cached = byType.computeIfAbsent(table.type(), type -> new ArrayList<>());
+    Collection<ModelObject> added =
+        cached.isEmpty() ? new ArrayList<>(current) : new LinkedHashSet<>(current);
+    cached.removeIf(
+        object -> {
+          boolean isOutdated = changed.includes(table, object) && !added.remove(object);
+          return isOutdated && delta.removed().add(object);
+        });
+    cached.addAll(added);
+    delta.added().addAll(added);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.hookline.factstore;
+
+import dev.hookline.model.Account;
+import dev.hookline.model.Commit;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Incident;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
+import dev.hookline.model.Push;
+import dev.hookline.model.Release;
+import dev.hookline.model.Repository;
+import dev.hookline.model.Review;
+import dev.hookline.model.Tag;
+import dev.hookline.model.TeamChange;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import dev.hookline.model.WorkflowTransition;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A table of objects, and the id by which changed objects are read again.
+ *
+ * @param group the table whose ids these are. A job changes its run, and a transition its issue.
+ * @param idColumn a column of the sorting key, so no newer version of an object has another id
+ */
+record ObjectTable<T extends ModelObject>(
+    Class<T> type, String name, String group, String idColumn, Function<T, ?> id) {
+
+  static final String RUNS = "workflow_runs";
+  static final String ISSUES = "issues";
+
+  /** What a delivery scope reads of its repositories, beside the workflows that deploy. */
+  static final List<ObjectTable<?>> DELIVERY =
+      List.of(
+          table(PullRequest.class, "number", PullRequest::number),
+          table(PullRequestChange.class, "pull_request_id", PullRequestChange::pullRequestId),
+          table(Review.class, "id", Review::id),
+          table(Push.class, "event_id", push -> push.origin().eventId()),
+          table(Commit.class, "event_id", commit -> commit.origin().eventId()),
+          table(Tag.class, "name", Tag::name),
+          table(DeploymentStatus.class, "deployment_id", DeploymentStatus::deploymentId),
+          table(Release.class, "id", Release::id));
+
+  /** What all scopes of an organisation share. */
+  static final List<ObjectTable<?>> SHARED =
+      List.of(
+          table(Account.class, "account_id", Account::accountId),
+          table(Repository.class, "repo_id", Repository::repoId),
+          table(TeamChange.class, "event_id", change -> change.origin().eventId()),
+          table(Incident.class, "id", Incident::id),
+          table(DeploymentReport.class, "id", DeploymentReport::id),
+          table(IncidentReport.class, "id", IncidentReport::id));
+
+  private static final List<ObjectTable<?>> GROUPED =
+      List.of(
+          table(WorkflowRun.class, "run_id", WorkflowRun::runId),
+          table(WorkflowJob.class, "run_id", WorkflowJob::runId).in(RUNS),
+          table(WorkflowTransition.class, "run_id", WorkflowTransition::runId).in(RUNS),
+          table(Issue.class, "id", Issue::id),
+          table(IssueTransition.class, "issue_id", IssueTransition::issueId).in(ISSUES));
+
+  static final List<ObjectTable<?>> ALL =
+      Stream.of(DELIVERY, SHARED, GROUPED).flatMap(List::stream).toList();
+
+  static ObjectTable<?> of(Class<?> type) {
+    return ALL.stream().filter(table -> table.type == type).findFirst().orElseThrow();
+  }
+
+  private static <T extends ModelObject> ObjectTable<T> table(
+      Class<T> type, String idColumn, Function<T, ?> id) {
+    String name =
+        ObjectTypes.all().stream()
+            .filter(known -> known.type() == type)
+            .findAny()
+            .orElseThrow()
+            .table();
+    return new ObjectTable<>(type, name, name, idColumn, id);
+  }
+
+  private ObjectTable<T> in(String otherGroup) {
+    return new ObjectTable<>(type, name, otherGroup, idColumn, id);
+  }
+
+  List<String> columns() {
+    return ObjectType.columnsOf(type).stream().map(ObjectType.Column::name).toList();
+  }
+
+  /** Returns the id of an object, as ClickHouse prints it. */
+  String idOf(ModelObject object) {
+    Object value = id.apply(type.cast(object));
+    return value instanceof Long number ? Long.toUnsignedString(number) : value.toString();
+  }
+}

@@ -1,0 +1,83 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What {@code fact_scopes} says about the scopes of one update. Read it before the objects.
+ *
+ * @param version of the update's rows: the time in microseconds, and above all stored versions
+ * @param tablesWithRows the tables that have rows of these scopes
+ */
+record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWithRows) {
+
+  static final String TABLE = "fact_scopes";
+
+  /**
+   * The state of a scope.
+   *
+   * @param checksum identifies the rows that the update left. {@link FactReads} checks it.
+   */
+  record Mark(String state, String error, long checksum) {
+    static final Mark WRITING = new Mark("writing", "", 0);
+    static final Mark EMPTY = written(0);
+
+    private static final int MAX_ERROR_LENGTH = 1_000;
+
+    static Mark written(long checksum) {
+      return new Mark("written", "", checksum);
+    }
+
+    static Mark failed(String error, long checksum) {
+      return new Mark(
+          "failed", error.substring(0, Math.min(error.length(), MAX_ERROR_LENGTH)), checksum);
+    }
+
+    boolean isWritten() {
+      return state.equals("written");
+    }
+  }
+
+  private static final Sql NOW = Sql.of("SELECT 'now', toUInt64(toUnixTimestamp64Micro(now64(6)))");
+
+  static ScopeMarks read(ClickHouseClient clickHouse, List<Scope> scopes) {
+    Sql condition = condition(scopes);
+    // The stored versions count too, as the clock may have been set back.
+    List<Sql> maxima = new ArrayList<>(List.of(NOW));
+    for (String table : InsertLog.FACT_TABLES) {
+      String query = "SELECT '%1$s', max(version) FROM %1$s WHERE %%s".formatted(table);
+      maxima.add(Conditions.format(query, condition));
+    }
+    Map<String, Long> versions = new HashMap<>();
+    clickHouse.rows(
+        Conditions.union(maxima), row -> versions.put(row.get(0).asText(), row.get(1).asLong()));
+    versions.values().removeIf(version -> version == 0);
+    Map<Scope, Mark> marks = new HashMap<>();
+    clickHouse.rows(
+        Conditions.format(
+            "SELECT org, scope, state, error, toInt64(checksum) FROM fact_scopes FINAL WHERE %s",
+            condition),
+        row ->
+            marks.put(
+                new Scope(row.get(0).asText(), row.get(1).asText()),
+                new Mark(row.get(2).asText(), row.get(3).asText(), row.get(4).asLong())));
+    return new ScopeMarks(marks, Collections.max(versions.values()) + 1, versions.keySet());
+  }
+
+  /** Returns the SQL condition for the rows of some scopes of one organisation. */
+  static Sql condition(List<Scope> scopes) {
+    return Sql.of("org = {org:String} AND scope IN {scopes:Array(String)}")
+        .bind("org", scopes.get(0).org())
+        .bind("scopes", scopes.stream().map(Scope::name).toList());
+  }
+
+  Mark of(Scope scope) {
+    return byScope.getOrDefault(scope, Mark.EMPTY);
+  }
+}

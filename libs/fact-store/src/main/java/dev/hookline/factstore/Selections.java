@@ -1,0 +1,118 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.facts.scope.ScopeRouter;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.Release;
+import dev.hookline.model.Tag;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells which objects the delivery rules need, as an SQL condition for each type. */
+final class Selections {
+
+  /** A child pipeline has a name of its own, but its jobs count for its parent. */
+  private static final String DEPLOYING_RUNS =
+      """
+      %1$s AND (%2$s OR parent_run_id != 0 OR run_id IN (
+          SELECT parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s))""";
+
+  /** This finds more issues than the incidents. The rules decide. */
+  private static final Sql MAY_BE_INCIDENT =
+      Sql.of(
+          """
+          arrayExists(
+              word -> positionCaseInsensitiveUTF8(concat(type, ' ', arrayStringConcat(labels, ' ')), word) > 0,
+              {words:Array(String)})""");
+
+  /** For each type, the column with the id of the deployment that it may be. */
+  private static final Map<Class<? extends ModelObject>, String> DEPLOYMENT_IDS =
+      Map.of(
+          DeploymentStatus.class, "deployment_id",
+          WorkflowRun.class, "run_id",
+          Release.class, "id",
+          Tag.class, "name",
+          PullRequest.class, "number");
+
+  private Selections() {}
+
+  /** Selects the objects of delivery scopes. Of their CI, it selects the workflows that deploy. */
+  static Map<Class<? extends ModelObject>, Sql> ofRepositories(
+      ObjectReader reader, ScopeRouter router, Set<RepositoryKey> keys, ChangedIds changed) {
+    Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
+    if (!keys.isEmpty()) {
+      ObjectTable.DELIVERY.forEach(
+          table -> conditions.put(table.type(), Conditions.repositories(keys)));
+    }
+    List<RepositoryKey> deploying =
+        keys.stream().filter(key -> !router.deployingWorkflows(key).isEmpty()).toList();
+    if (!deploying.isEmpty()) {
+      Set<String> workflows = new HashSet<>();
+      deploying.forEach(key -> workflows.addAll(router.deployingWorkflows(key)));
+      Sql repositories = Conditions.repositories(deploying);
+      Sql runs =
+          Conditions.format(DEPLOYING_RUNS, repositories, Conditions.in("workflow", workflows));
+      Sql changedRuns = Conditions.and(runs, changed.condition(ObjectTable.of(WorkflowRun.class)));
+      Sql runIds = reader.select("source, run_id", WorkflowRun.class, changedRuns);
+      conditions.put(WorkflowRun.class, runs);
+      conditions.put(
+          WorkflowJob.class,
+          Conditions.format("%s AND (source, run_id) IN (%s)", repositories, runIds));
+    }
+    return conditions;
+  }
+
+  /** Selects what {@link ScopeRouter} needs of a whole organisation. */
+  static Map<Class<? extends ModelObject>, Sql> shared(
+      ObjectReader reader, Catalog catalog, ChangedIds changed) {
+    Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
+    ObjectTable.SHARED.forEach(table -> conditions.put(table.type(), Conditions.ALL));
+    List<String> words = new ArrayList<>(catalog.incidents().labels().requiredTexts());
+    words.addAll(catalog.incidents().types().requiredTexts());
+    Sql incidents = MAY_BE_INCIDENT.bind("words", words);
+    Sql changedIncidents =
+        Conditions.and(incidents, changed.condition(ObjectTable.of(Issue.class)));
+    conditions.put(Issue.class, incidents);
+    conditions.put(IssueTransition.class, IssueScopes.transitionsOf(reader, changedIncidents));
+    List<String> corrected = correctedIds(catalog);
+    if (!corrected.isEmpty()) {
+      DEPLOYMENT_IDS.forEach(
+          (type, column) -> {
+            Sql isCorrected = Sql.of("toString(%s) IN {corrected:Array(String)}".formatted(column));
+            conditions.put(type, isCorrected.bind("corrected", corrected));
+          });
+    }
+    return conditions;
+  }
+
+  /** A corrected deployment with a service can only be in the scope of that service. */
+  private static List<String> correctedIds(Catalog catalog) {
+    return catalog.corrections().stream()
+        .filter(correction -> correction.isOfIncident() || correction.service().isEmpty())
+        .map(Correction::deployment)
+        .filter(name -> !name.isEmpty())
+        .flatMap(Selections::idsIn)
+        .distinct()
+        .toList();
+  }
+
+  /** A name may start with a source, and may end with the attempt of a workflow run. */
+  private static Stream<String> idsIn(String name) {
+    String id = name.substring(name.indexOf(':') + 1);
+    return Stream.of(name, id, id.replaceFirst("/\\d+$", ""));
+  }
+}

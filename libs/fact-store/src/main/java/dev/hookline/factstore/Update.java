@@ -1,0 +1,305 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.DeliveryMemo;
+import dev.hookline.facts.issue.StatusCategories;
+import dev.hookline.facts.people.PeopleFacts;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.scope.DeliveryScope;
+import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.factstore.Backlog.Task;
+import dev.hookline.factstore.ScopeCache.Reservation;
+import dev.hookline.factstore.ScopeMarks.Mark;
+import dev.hookline.model.ModelObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes a batch of one organisation's scopes, and finds the rows that differ from the tables.
+ *
+ * <p>Most scopes are read whole, with one query for each table. A big scope is updated alone: a
+ * delivery scope from the cache, and a scope of CI or issues only for its changed objects.
+ */
+final class Update {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Update.class);
+
+  private final Map<Scope, Mark> results = new HashMap<>();
+  private final ClickHouseClient clickHouse;
+  private final Organisation organisation;
+  private final Organisation.Context context;
+  private final ScopeMarks marks;
+  private final Environment environment;
+  private final Consumer<StoredRows.Write> writes;
+
+  /**
+   * What the updates of one thread share.
+   *
+   * @param beforeScope runs before the rules of each scope
+   * @param isAudit whether the update only compares, and so must leave nothing in memory
+   */
+  record Environment(
+      ScopeCache cache, Consumer<String> beforeScope, boolean isLarge, boolean isAudit) {}
+
+  Update(
+      ClickHouseClient clickHouse,
+      Organisation organisation,
+      ScopeMarks marks,
+      Environment environment,
+      Consumer<StoredRows.Write> writes) {
+    this.clickHouse = clickHouse;
+    this.organisation = organisation;
+    this.context = organisation.context();
+    this.marks = marks;
+    this.environment = environment;
+    this.writes = writes;
+  }
+
+  /**
+   * Returns the last mark of each scope. A scope without a mark must be retried as a large scope.
+   */
+  Map<Scope, Mark> run(List<Task> tasks) {
+    List<Scope> whole = new ArrayList<>();
+    for (Task task : tasks) {
+      Scope scope = task.scope();
+      if (!environment.isAudit() && !(task.ids().isComplete() && isWorthCaching(task))) {
+        environment.cache().remove(scope);
+      }
+      if (context.error() != null) {
+        fail(scope, context.error().toString());
+      } else if (organisation.tooLarge.containsKey(scope)) {
+        fail(scope, organisation.tooLarge.get(scope));
+      } else if (scope.is(Scope.DELIVERY) && isWorthCaching(task)) {
+        withHeap(List.of(scope), heap -> updateCached(task, heap));
+      } else if (isPartial(task)) {
+        withHeap(List.of(scope), heap -> updatePart(task, heap));
+      } else {
+        whole.add(scope);
+      }
+    }
+    if (!whole.isEmpty()) {
+      withHeap(whole, heap -> updateWhole(whole, heap));
+    }
+    return results;
+  }
+
+  private boolean isWorthCaching(Task task) {
+    return !environment.isAudit()
+        && organisation.isIncremental(task.scope())
+        && (task.isUrgent() || organisation.isLarge(task.scope()));
+  }
+
+  /** The other rows must be right, which they are not after a failure. */
+  private boolean isPartial(Task task) {
+    return (task.scope().is(Scope.CI) || task.scope().is(Scope.ISSUES))
+        && organisation.isIncremental(task.scope())
+        && task.ids().isComplete()
+        && marks.of(task.scope()).isWritten();
+  }
+
+  private void updateWhole(List<Scope> scopes, Reservation heap) {
+    ObjectReader reader = reader(scopes.get(0), heap);
+    Map<Scope, Rules> rules = new HashMap<>();
+    Map<String, List<Scope>> byKind = scopes.stream().collect(Collectors.groupingBy(Scope::kind));
+    byKind.forEach((kind, ofKind) -> rules.putAll(load(kind, ofKind, reader)));
+    Map<Scope, StoredRows> stored =
+        StoredRows.read(clickHouse, scopes, marks.tablesWithRows(), Conditions.ALL, heap);
+    for (Scope scope : scopes) {
+      compare(scope, rules.getOrDefault(scope, Rules.NONE), stored.remove(scope), 0);
+    }
+  }
+
+  private Map<Scope, Rules> load(String kind, List<Scope> scopes, ObjectReader reader) {
+    Map<Scope, Rules> rules = new HashMap<>();
+    switch (kind) {
+      case Scope.TEAMS ->
+          rules.put(
+              scopes.get(0),
+              facts ->
+                  PeopleFacts.compute(scopes.get(0).org(), context.router().people())
+                      .forEach(facts));
+      case Scope.DELIVERY -> rules.putAll(loadDelivery(scopes, reader));
+      case Scope.CI -> rules.putAll(ci().load(reader, scopes, organisation::isLarge));
+      case Scope.ISSUES ->
+          IssueScopes.load(reader, scopes, Conditions.ALL)
+              .forEach(
+                  (scope, project) -> {
+                    StatusCategories categories =
+                        StatusCategories.of(project.issues(), project.transitions());
+                    if (!environment.isAudit()) {
+                      organisation.statusCategories.put(scope, categories);
+                    }
+                    rules.put(scope, issueRules(scope, project, categories));
+                  });
+      default -> {}
+    }
+    return rules;
+  }
+
+  private Map<Scope, Rules> loadDelivery(List<Scope> scopes, ObjectReader reader) {
+    Map<Scope, DeliveryScope> snapshots = new HashMap<>();
+    scopes.forEach(scope -> snapshots.put(scope, context.router().scope(scope.key())));
+    Map<RepositoryKey, List<ModelObject>> byRepository = new HashMap<>();
+    for (DeliveryScope snapshot : snapshots.values()) {
+      snapshot.repositories().forEach(key -> byRepository.put(key, new ArrayList<>()));
+    }
+    Selections.ofRepositories(reader, context.router(), byRepository.keySet(), ChangedIds.ALL)
+        .forEach(
+            (type, condition) ->
+                reader
+                    .byRepository(type, condition)
+                    .forEach((key, objects) -> byRepository.get(key).addAll(objects)));
+    Map<Scope, Rules> rules = new HashMap<>();
+    snapshots.forEach(
+        (scope, snapshot) -> {
+          List<ModelObject> objects = new ArrayList<>();
+          snapshot.repositories().forEach(key -> objects.addAll(byRepository.get(key)));
+          rules.put(scope, facts -> deliver(scope, snapshot, objects, new DeliveryMemo(), facts));
+        });
+    return rules;
+  }
+
+  /** Reads only the changed objects, and compares with the hashes that the last update left. */
+  private void updateCached(Task task, Reservation heap) {
+    Scope scope = task.scope();
+    DeliveryScope snapshot = context.router().scope(scope.key());
+    Map<RepositoryKey, List<String>> workflows = new HashMap<>();
+    snapshot
+        .repositories()
+        .forEach(key -> workflows.put(key, context.router().deployingWorkflows(key)));
+    ScopeCache.Entry cached = environment.cache().remove(scope);
+    cached = cached != null && cached.workflows().equals(workflows) ? cached : null;
+    boolean isValid = cached != null;
+    ChangedIds ids = isValid ? task.ids() : ChangedIds.ALL;
+    ObjectCache objects = isValid ? cached.objects() : new ObjectCache();
+    heap.accept(isValid ? cached.bytes() : 0);
+    boolean isChanged = refresh(objects, scope, snapshot, ids, heap);
+    StoredRows rows = isValid ? cached.rows() : readRows(scope, Conditions.ALL, heap);
+    DeliveryMemo memo = isValid ? cached.memo() : new DeliveryMemo();
+    if (isValid && !isChanged && !task.isRerouted()) {
+      results.put(scope, Mark.written(rows.checksum()));
+    } else {
+      compare(scope, facts -> deliver(scope, snapshot, objects.all(), memo, facts), rows, 0);
+    }
+    long bytesPerObject =
+        isValid ? cached.bytesPerObject() : heap.bytes() / Math.max(1, objects.size());
+    heap.close();
+    if (results.get(scope).isWritten()) {
+      environment
+          .cache()
+          .put(scope, new ScopeCache.Entry(workflows, objects, memo, rows, bytesPerObject));
+    }
+  }
+
+  private boolean refresh(
+      ObjectCache objects, Scope scope, DeliveryScope snapshot, ChangedIds ids, Reservation heap) {
+    ObjectReader reader = reader(scope, heap);
+    Set<RepositoryKey> keys = snapshot.repositories();
+    return !objects
+        .refresh(reader, Selections.ofRepositories(reader, context.router(), keys, ids), ids)
+        .isEmpty();
+  }
+
+  /** Computes the changed runs or issues. If that is not enough, it leaves no result. */
+  private void updatePart(Task task, Reservation heap) {
+    Scope scope = task.scope();
+    ObjectReader reader = reader(scope, heap);
+    Sql part;
+    Rules rules;
+    if (scope.is(Scope.CI)) {
+      Set<String> runIds =
+          CiScopes.withRelatives(reader, scope, task.ids().idsOf(ObjectTable.RUNS));
+      if (runIds.size() > CiScopes.RUNS_PER_PAGE) {
+        return;
+      }
+      part = Conditions.in("run_id", runIds);
+      rules = ci().loadRuns(reader, scope, runIds);
+    } else {
+      part = Conditions.in("id", task.ids().idsOf(ObjectTable.ISSUES));
+      IssueScopes.Project project = IssueScopes.load(reader, List.of(scope), part).get(scope);
+      StatusCategories categories = organisation.statusCategories.get(scope);
+      if (categories == null || !categories.agreeWith(project.transitions())) {
+        return;
+      }
+      rules = issueRules(scope, project, categories);
+    }
+    StoredRows rows = readRows(scope, part, heap);
+    compare(scope, rules, rows, marks.of(scope).checksum() - rows.checksum());
+  }
+
+  private CiScopes ci() {
+    return new CiScopes(clickHouse, context.router(), this::reserve);
+  }
+
+  private Reservation reserve() {
+    return environment.cache().reserve(environment.isLarge());
+  }
+
+  private Rules issueRules(Scope scope, IssueScopes.Project project, StatusCategories categories) {
+    return project.rules(
+        context.catalog(), context.router().nameOf(scope.repository()), categories);
+  }
+
+  private void deliver(
+      Scope scope,
+      DeliveryScope snapshot,
+      List<ModelObject> objects,
+      DeliveryMemo memo,
+      Consumer<Fact> facts) {
+    snapshot.compute(objects, memo, facts);
+    if (!environment.isAudit() && !context.router().recordLookups(snapshot)) {
+      organisation.backlog.repeat(scope);
+    }
+  }
+
+  /**
+   * Notes the result of a scope. Its other rows, which were not read, have {@code otherChecksum}.
+   */
+  private void compare(Scope scope, Rules rules, StoredRows rows, long otherChecksum) {
+    try {
+      environment.beforeScope().accept(scope.name());
+      rows.compare(rules, marks.version(), writes);
+      results.put(scope, Mark.written(otherChecksum + rows.checksum()));
+    } catch (ClickHouseException e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError e) {
+      LOG.error("Cannot compute the facts of {} in {}", scope.name(), scope.org(), e);
+      results.put(scope, Mark.failed(e.toString(), otherChecksum + rows.checksum()));
+    }
+  }
+
+  private void withHeap(List<Scope> scopes, Consumer<Reservation> action) {
+    try (Reservation heap = reserve()) {
+      action.accept(heap);
+    } catch (ScopeCache.TooLargeException e) {
+      for (Scope scope : environment.isLarge() ? scopes : List.<Scope>of()) {
+        LOG.error("Cannot compute {} in {}: {}", scope.name(), scope.org(), e.getMessage());
+        organisation.tooLarge.put(scope, e.getMessage());
+        fail(scope, e.getMessage());
+      }
+    }
+  }
+
+  private void fail(Scope scope, String error) {
+    environment.cache().remove(scope);
+    results.put(scope, Mark.failed(error, marks.of(scope).checksum()));
+  }
+
+  private ObjectReader reader(Scope scope, Reservation heap) {
+    return new ObjectReader(clickHouse, scope.org(), heap);
+  }
+
+  private StoredRows readRows(Scope scope, Sql part, Reservation heap) {
+    return StoredRows.read(clickHouse, List.of(scope), marks.tablesWithRows(), part, heap)
+        .get(scope);
+  }
+}
