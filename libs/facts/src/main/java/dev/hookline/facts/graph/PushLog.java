@@ -124,20 +124,26 @@ public final class PushLog {
 
   /** Adds a push for each merge whose own push was not reported. */
   void addMissingPushes(List<PullRequestHistory> merged) {
-    Set<List<String>> pushed = new HashSet<>();
-    for (BranchPush push : pushes) {
-      pushed.add(List.of(push.branch(), push.after()));
-      push.commits().forEach(commit -> pushed.add(List.of(push.branch(), commit.sha())));
-    }
+    Map<String, Set<String>> reportedByBase = new HashMap<>();
     for (PullRequestHistory request : merged) {
       String base = request.latest().baseRef();
-      if (!request.sha().isEmpty() && !pushed.contains(List.of(base, request.sha()))) {
+      Set<String> reported = reportedByBase.computeIfAbsent(base, this::hashesPushedTo);
+      if (!request.sha().isEmpty() && !reported.contains(request.sha())) {
         branches
             .computeIfAbsent(base, branch -> new ArrayList<>())
             .add(BranchPush.ofMerge(base, request.end(), request.sha()));
       }
     }
     branches.values().forEach(toBranch -> toBranch.sort(Comparator.comparing(BranchPush::at)));
+  }
+
+  private Set<String> hashesPushedTo(String branch) {
+    Set<String> hashes = new HashSet<>();
+    for (BranchPush push : to(branch)) {
+      hashes.add(push.after());
+      push.commits().forEach(commit -> hashes.add(commit.sha()));
+    }
+    return hashes;
   }
 
   private static Map<Key, BranchPush> reportedPushes(
