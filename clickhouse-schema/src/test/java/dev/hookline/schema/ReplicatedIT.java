@@ -148,7 +148,8 @@ class ReplicatedIT {
     run("CREATE TABLE plain.t (n UInt32, s Nullable(String)) ENGINE = MergeTree ORDER BY n");
     run("INSERT INTO plain.t SELECT number, NULL FROM numbers(12000)");
 
-    Replicas.deleteByHash(in("plain"), "t", "all", "n IN (SELECT number * 2 FROM numbers(6000))");
+    Replicas.deleteByHash(
+        in("plain"), "t", "all", "n IN (SELECT number * 2 FROM numbers(6000))", "");
 
     assertThat(run("SELECT count(), sum(n % 2) FROM plain.t")).isEqualTo("6000\t6000");
     assertThat(run("SELECT count(), countIf(command LIKE '%SELECT%') FROM system.mutations"))

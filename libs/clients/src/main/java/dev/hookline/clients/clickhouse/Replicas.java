@@ -59,7 +59,7 @@ public final class Replicas {
    */
   public static void delete(ClickHouseClient writer, String table, String condition) {
     if (engine(writer, table).startsWith("Replicated")) {
-      deleteByHash(writer, table, "", condition);
+      deleteByHash(writer, table, "", condition, "");
     } else {
       writer.execute(mutation(table, "", condition));
     }
@@ -70,9 +70,10 @@ public final class Replicas {
    * its hash. Each replica runs a mutation by itself, so a mutation must not read another table.
    *
    * @param partitionId the only partition to change; empty for all
+   * @param label a text by which to recognise the mutations in {@code system.mutations}
    */
   public static void deleteByHash(
-      ClickHouseClient writer, String table, String partitionId, String condition) {
+      ClickHouseClient writer, String table, String partitionId, String condition, String label) {
     String hash = rowHash(writer, table);
     Sql nextHashes =
         Sql.of(
@@ -81,7 +82,12 @@ public final class Replicas {
                 ORDER BY _row_hash LIMIT {limit:UInt32}"""
                     .formatted(hash, quote(table), condition))
             .bind("limit", MAX_HASHES);
-    Sql delete = mutation(table, partitionId, hash + " IN {hashes:Array(String)}");
+    Sql delete =
+        mutation(
+                table,
+                partitionId,
+                hash + " IN {hashes:Array(String)} AND isNotNull({label:String})")
+            .bind("label", label);
     List<String> hashes = writer.strings(nextHashes.bind("after", ""));
     while (!hashes.isEmpty()) {
       writer.execute(delete.bind("hashes", hashes));

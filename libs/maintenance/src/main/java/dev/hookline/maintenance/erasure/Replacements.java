@@ -126,9 +126,13 @@ final class Replacements {
     try {
       writer.execute(
           rows.bind(
-              "ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String} WHERE %s AND (%s) SETTINGS mutations_sync = 2"
-                  .formatted(
-                      rows.table().quoted(), assignments, rows.condition(), hasOldValue(columns))));
+                  "ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String} WHERE %s AND (%s) AND isNotNull({label:String}) SETTINGS mutations_sync = 2"
+                      .formatted(
+                          rows.table().quoted(),
+                          assignments,
+                          rows.condition(),
+                          hasOldValue(columns)))
+              .bind("label", rows.mutationLabel()));
     } catch (ClickHouseException e) {
       if (e.isRejected()) {
         // The server would retry a failed mutation for ever, and it would block later mutations.

@@ -48,7 +48,7 @@ final class RowRewrite {
       RowRewrite rewrite = new RowRewrite(writer, table);
       journals.stream()
           .filter(journal -> journal.contains(rewrite.tableId()))
-          .forEach(journal -> rewrite.completeOrAbort(prefixOf(journal)));
+          .forEach(journal -> rewrite.completeOrAbort(prefixOf(journal), ""));
     }
   }
 
@@ -73,7 +73,7 @@ final class RowRewrite {
         .map(RowRewrite::prefixOf)
         .filter(otherPrefix -> !otherPrefix.equals(prefix))
         .distinct()
-        .forEach(this::completeOrAbort);
+        .forEach(otherPrefix -> completeOrAbort(otherPrefix, ""));
     try {
       writer.execute(rows.bind("INSERT INTO %sdraft %s".formatted(prefix, oldRows)));
       createCopies(prefix, newValues);
@@ -83,7 +83,10 @@ final class RowRewrite {
         throw e;
       }
     }
-    completeOrAbort(prefix);
+    boolean changesKey =
+        table.columns().stream()
+            .anyMatch(column -> column.isKey() && newValues.containsKey(column.name()));
+    completeOrAbort(prefix, changesKey ? "" : rows.mutationLabel());
   }
 
   private void createCopies(String prefix, Map<String, String> newValues) {
@@ -102,15 +105,19 @@ final class RowRewrite {
             .formatted(prefix, MergeTreeTable.quote(table.columns()), values));
   }
 
-  /** Ends a rewrite, and drops its tables. Idempotent, and safe while its owner is active. */
-  private void completeOrAbort(String prefix) {
+  /**
+   * Ends a rewrite, and drops its tables. Idempotent, and safe while its owner is active.
+   *
+   * @param label see {@link SweptRows#mutationLabel}; empty for the rewrite of another sweep
+   */
+  private void completeOrAbort(String prefix, String label) {
     // After this, the rewrite has either been committed or can never be.
     StagingTables.drop(writer, prefix + "draft");
     String journal = prefix + "journal";
     try {
       if (exists(journal)) {
         publishCopies(prefix + "copies");
-        deleteOldRows(journal);
+        deleteOldRows(journal, label);
       }
     } catch (ClickHouseException e) {
       // Without the journal, a concurrent sweep has completed the rewrite.
@@ -135,7 +142,7 @@ final class RowRewrite {
   }
 
   /** Deletes until no old row is left, because a merge can change a row before its deletion. */
-  private void deleteOldRows(String journal) {
+  private void deleteOldRows(String journal, String label) {
     List<Column> identity =
         AGGREGATING_ENGINE.matcher(table.engine()).lookingAt()
             ? table.columns().stream().filter(Column::isKey).toList()
@@ -151,7 +158,7 @@ final class RowRewrite {
     for (List<String> partition = execute(anyOldRow);
         !partition.isEmpty();
         partition = execute(anyOldRow)) {
-      Replicas.deleteByHash(writer, table.name(), partition.get(0), isOld);
+      Replicas.deleteByHash(writer, table.name(), partition.get(0), isOld, label);
     }
   }
 

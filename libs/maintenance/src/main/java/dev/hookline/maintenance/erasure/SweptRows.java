@@ -80,6 +80,17 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
     return hasBlockNumbers() ? newParts + " AND _block_number >= {first_block:Int64}" : newParts;
   }
 
+  /**
+   * Returns the label of a mutation that changes these rows and keeps their keys; empty if these
+   * are all rows. The fact store finds the label in {@code system.mutations}, and reads only these
+   * rows again instead of all objects.
+   */
+  String mutationLabel() {
+    return firstBlock == 0 || !hasBlockNumbers()
+        ? ""
+        : "erasure changed rows from block " + firstBlock;
+  }
+
   /** Binds the values of {@link #condition}. */
   Sql bind(String statement) {
     return Sql.of(statement).bind("partition", partition).bind("first_block", firstBlock);

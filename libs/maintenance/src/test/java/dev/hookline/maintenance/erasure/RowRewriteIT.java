@@ -117,6 +117,28 @@ class RowRewriteIT {
     assertThat(run("SELECT sum(n) FROM own_copy")).isEqualTo(viewTotal);
   }
 
+  @Test
+  void onlyARoutineMutationThatKeepsTheKeysSaysFromWhichBlockRowsHaveChanged() {
+    createTable("MergeTree");
+    run("ALTER TABLE own MODIFY SETTING enable_block_number_column = 1");
+    String labels =
+        """
+        SELECT extract(command, 'erasure changed rows from block [0-9]+') AS label
+        FROM system.mutations WHERE database = currentDatabase() AND table = 'own' AND label != ''""";
+    insertRows();
+    erasures.sweepNew(step -> {});
+    assertThat(run(labels)).as("the first sweep reads all rows").isEmpty();
+    erasures.sweepNew(step -> {});
+    String nextBlock = run("SELECT max(_block_number) + 1 FROM own").get(0);
+
+    run("INSERT INTO own VALUES ('ann', NULL, 100), ('bob', 'by ann', 100)");
+    erasures.sweepNew(step -> {});
+
+    assertThat(run(labels)).containsExactly("erasure changed rows from block " + nextBlock);
+    assertThat(run("SELECT sum(n) FROM own WHERE _block_number >= " + nextBlock))
+        .containsExactly("200");
+  }
+
   private void createTable(String engine) {
     run(
         """
