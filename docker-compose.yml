@@ -203,7 +203,7 @@ services:
     <<: *ours
     image: hookline/worker:local
     build: {context: ., dockerfile: deploy/docker/Dockerfile, target: worker}
-    mem_limit: 1536m  # heap 1g
+    mem_limit: "${HOOKLINE_WORKER_MEMORY:-1536m}"  # the heap and 512m
     healthcheck:
       <<: *health
       test: [CMD, bash, -c, *http, health, "8084", /livez]
@@ -211,6 +211,7 @@ services:
     # in-flight requests have 15 s
     stop_grace_period: 30s
     environment:
+      _JAVA_OPTIONS: "-Xmx${HOOKLINE_WORKER_HEAP:-1g}"
       HOOKLINE_WORKER_HOST: 0.0.0.0
       HOOKLINE_PAYLOAD_RETENTION: "${HOOKLINE_PAYLOAD_RETENTION:-}"
       HOOKLINE_ERASURE_DIR: /var/lib/hookline/erasures
