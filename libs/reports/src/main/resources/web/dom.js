@@ -41,3 +41,8 @@ export function capitalized(text) {
 export function pageTitle(page) {
   return page === "ci" ? "CI" : capitalized(page.replaceAll("-", " "));
 }
+
+/** Replaces each time in ISO 8601 by one such as "2026-03-02 14:05 UTC". */
+export function withPlainTimes(text) {
+  return text.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/g, "$1 $2 UTC");
+}

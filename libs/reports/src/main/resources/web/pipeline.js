@@ -1,7 +1,7 @@
 // The drawing of the pipeline, and whether all accepted events are counted. An update changes only texts, so nothing flickers.
 import { parameter } from "./url.js";
 import { get, poller } from "./api.js";
-import { element, setText } from "./dom.js";
+import { element, setText, withPlainTimes } from "./dom.js";
 
 const TIMEOUT_MS = 60_000;
 const STATES = { up: ["good", "Up"], "not ready": ["bad", "Not ready"], down: ["bad", "Down"] };
@@ -80,14 +80,16 @@ function showState(target, level, text) {
   setText(target, text);
 }
 
-function show({ completeness, components = {}, problems: outages = [], texts = {} }) {
+function show(status) {
+  const { completeness, factWarnings = [], components = {}, texts = {} } = status;
   const badge = document.getElementById("completeness");
   const title = completeness.until
     ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC`
     : completeness.title;
   showState(badge, completeness.level, title);
   showState(verdict, completeness.level, title);
-  badge.title = completeness.reason.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/g, "$1 $2 UTC");
+  badge.title = withPlainTimes(completeness.reason);
+  setText(document.getElementById("fact-warnings"), withPlainTimes(factWarnings.join("\n")));
   setText(reason, badge.title);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {
     showState(state, ...(STATES[components[state.dataset.component]] ?? ["", "Unknown"]));
@@ -95,14 +97,15 @@ function show({ completeness, components = {}, problems: outages = [], texts = {
   for (const figure of pipelineCard.querySelectorAll("[data-figure]")) {
     setText(figure, texts[figure.dataset.figure] ?? "–");
   }
-  setText(problems, outages.join("\n"));
+  setText(problems, (status.problems ?? []).join("\n"));
 }
 
-export const watchPipeline = poller(async () => {
-  show(
-    await get("pipeline", {}, TIMEOUT_MS).catch((error) => ({
-      completeness: { level: "bad", title: "No connection", reason: error.message },
-    })),
-  );
+export const watchPipeline = poller(async (isOutdated) => {
+  // System is about all organisations.
+  const org = parameter("page") === "system" ? "" : parameter("org");
+  const status = await get("pipeline", { org }, TIMEOUT_MS).catch((error) => ({
+    completeness: { level: "bad", title: "No connection", reason: error.message },
+  }));
+  if (!isOutdated()) show(status);
   return parameter("page") === "system" ? 1_500 : 5_000;
 });

@@ -1,9 +1,9 @@
 // Draws the file that `hookline report` writes. Its data is in the file.
 import { sharedTimeUnit } from "./chart.js";
-import { element, pageTitle } from "./dom.js";
+import { element, pageTitle, withPlainTimes } from "./dom.js";
 import { panelCard } from "./panel.js";
 
-const { filter, service, created, pages, tables } = JSON.parse(
+const { filter, service, created, factWarnings, pages, tables } = JSON.parse(
   document.getElementById("data").textContent,
 );
 const main = document.querySelector("main");
@@ -14,6 +14,7 @@ main.append(
     { class: "heading" },
     `Hookline report, written on ${new Date(created).toUTCString()}`,
   ),
+  element("p", { class: "fact-warnings" }, withPlainTimes(factWarnings.join("\n"))),
 );
 for (const [page, panels] of Object.entries(pages)) {
   const timeUnit = sharedTimeUnit(panels.map((panel) => ({ panel, table: tables[panel.name] })));

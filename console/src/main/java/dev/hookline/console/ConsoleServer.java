@@ -80,7 +80,10 @@ public final class ConsoleServer implements AutoCloseable {
             request.contentType("text/plain; version=0.0.4").result(status.status().metrics()));
     routes.get(
         "/api/pipeline",
-        request -> send(request, JSON.writeValueAsBytes(status.pipeline(people(request)))));
+        request -> {
+          String org = Objects.requireNonNullElse(request.queryParam("org"), "");
+          send(request, JSON.writeValueAsBytes(status.pipeline(org, people(request))));
+        });
     routes.get(
         "/api/alerts",
         request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));

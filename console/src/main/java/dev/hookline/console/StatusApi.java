@@ -67,15 +67,22 @@ final class StatusApi {
   /**
    * Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. An error may
    * quote a payload, so it is hidden with people.
+   *
+   * @param org whose facts count; empty for all organisations
    */
-  Map<String, Object> pipeline(PeopleVisibility people) {
+  Map<String, Object> pipeline(String org, PeopleVisibility people) {
     Status status = status();
     Map<String, String> components = new TreeMap<>();
     status
         .components()
         .forEach((component, health) -> components.put(component.label(), health.state().label()));
     return Map.of(
-        "completeness", Completeness.of(status),
+        "completeness", Completeness.of(status, org),
+        "factWarnings",
+            status
+                .facts()
+                .map(facts -> facts.of(org).warnings(people == PeopleVisibility.VISIBLE))
+                .orElse(List.of()),
         "components", components,
         "problems",
             people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),

@@ -50,13 +50,18 @@ class WebPageIT {
   private static final String BLUE =
       "{\"id\": \"2\", \"service\": \"orders\", \"environment\": \"blue\"}";
 
+  /** No worker runs, so the facts would be behind after 30 seconds. */
+  private static final String FACTS_STAY_CURRENT =
+      "INSERT INTO fact_progress SELECT '', now() + INTERVAL 1 DAY";
+
+  private static MigratedDatabase database;
   @TempDir private static Path directory;
   private static ConsoleBrowser console;
   private static Browser browser;
 
   @BeforeAll
   static void start() throws IOException {
-    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    database = MigratedDatabase.empty(SERVERS.clickHouse());
     console = new ConsoleBrowser(database, directory);
     browser = console.browser();
     Instant now = Instant.now();
@@ -99,6 +104,11 @@ class WebPageIT {
                 + " concat('large/', if(number = 300, '%s', concat('app-', toString(number)))) FROM numbers(301)"
                     .formatted(HTML),
             "TSV");
+    run(FACTS_STAY_CURRENT);
+  }
+
+  private static void run(String sql) {
+    database.writer().text(sql, "TSV");
   }
 
   private static Webhook withHostileTitle(Webhook hook) {
@@ -174,6 +184,31 @@ class WebPageIT {
     browser.awaitText("#alerts", "The text is hidden");
     assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
     console.assertAccessibleInBothThemes();
+  }
+
+  @Test
+  void onlyTheOrganisationWhoseFactsAreBehindOrFailedIsWarned() throws IOException {
+    String scope =
+        "INSERT INTO fact_scopes (org, scope, state, error, version) VALUES ('acme', 'ci/github/0', %s)";
+    try {
+      run("TRUNCATE TABLE fact_progress");
+      run("INSERT INTO fact_progress VALUES ('acme', now() - 300), ('calm', now() + 86400)");
+      run(scope.formatted("'failed', 'a bug about octocat', 1"));
+
+      console.open("org=acme");
+      browser.awaitText("#fact-warnings", "behind: they may lack events since 20");
+      browser.awaitText("#fact-warnings", "stay as they were: a bug about octocat");
+      console.assertAccessible();
+      console.open("org=acme", PeopleVisibility.HIDDEN);
+      browser.awaitText("#fact-warnings", "ci/github/0 in acme cannot be computed");
+      assertThat(browser.texts("#fact-warnings").get(0)).doesNotContain("octocat");
+      console.open("org=calm");
+      browser.awaitTrue("document.querySelector('#completeness[data-level]')");
+      assertThat(browser.texts("#fact-warnings")).containsExactly("");
+    } finally {
+      run(scope.formatted("'written', '', 2"));
+      run(FACTS_STAY_CURRENT);
+    }
   }
 
   @Test

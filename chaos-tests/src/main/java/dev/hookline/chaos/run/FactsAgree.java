@@ -24,13 +24,13 @@ final class FactsAgree {
       ClickHouseClient clickHouse, Duration timeout, Consumer<String> progress) {
     FactProgress facts = new FactProgress(clickHouse);
     Instant now = facts.read().now();
-    FactProgress.Reading factStatus = facts.await(now, timeout, Sleeper.SYSTEM);
+    FactProgress.Reading factStatus = facts.await(FactProgress.ALL, now, timeout, Sleeper.SYSTEM);
     if (!factStatus.includes(now)) {
       return List.of(new Violation(DrainedInTime.NAME, "facts", factStatus.describe()));
     }
     if (factStatus.failedScopes() > 0) {
       return factStatus.failures().stream()
-          .map(text -> new Violation(NAME, "failed", text))
+          .map(failure -> new Violation(NAME, "failed", failure.line()))
           .toList();
     }
     List<Violation> violations = new ArrayList<>();

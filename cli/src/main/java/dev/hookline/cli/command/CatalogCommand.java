@@ -75,7 +75,7 @@ public final class CatalogCommand {
     } else {
       table.replace(stored, document);
       terminal.print("applied");
-      FactsWait.run(installation, terminal);
+      FactsWait.run(installation, terminal, document.organisation());
     }
     warnOfCorrections(document, /* isApplied= */ !dryRun, analyst);
   }

@@ -7,6 +7,7 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.Remainders;
@@ -105,7 +106,7 @@ public final class EraseCommand implements Callable<Integer> {
       terminal.print(
           "Kafka keeps its records until they expire, and older backups until you delete them. Back up %s apart from ClickHouse."
               .formatted(installation.erasure().directory().orElseThrow()));
-      FactsWait.run(installation, terminal);
+      FactsWait.run(installation, terminal, FactProgress.ALL);
       terminal.result(toJson(person, preview, rows).put("erased", true));
       return ExitCode.OK;
     }

@@ -19,21 +19,26 @@ final class FactsWait {
 
   private FactsWait() {}
 
-  /** Waits for the worker, if it runs. A timeout is not an error. */
-  static void run(Installation installation, Terminal terminal) {
-    await(installation, terminal, TIMEOUT);
+  /**
+   * Waits for the worker, if it runs. A timeout is not an error.
+   *
+   * @param org the organisation that has changed, or {@link FactProgress#ALL}
+   */
+  static void run(Installation installation, Terminal terminal, String org) {
+    await(installation, terminal, org, TIMEOUT);
   }
 
   /** Waits for the job to write the imported events, and then for the worker, if it runs. */
-  static void afterImport(Installation installation, Terminal terminal)
+  static void afterImport(Installation installation, Terminal terminal, String org)
       throws InterruptedException {
     ImportCommand.awaitJob(installation, terminal);
-    await(installation, terminal, TIMEOUT_AFTER_IMPORT);
+    await(installation, terminal, org, TIMEOUT_AFTER_IMPORT);
   }
 
-  private static void await(Installation installation, Terminal terminal, Duration timeout) {
+  private static void await(
+      Installation installation, Terminal terminal, String org, Duration timeout) {
     FactProgress facts = new FactProgress(installation.analyst());
-    FactProgress.Reading reading = facts.read();
+    FactProgress.Reading reading = facts.read().of(org);
     Instant changedAt = reading.now();
     boolean hasWorker =
         installation
@@ -44,7 +49,7 @@ final class FactsWait {
       try (Progress progress = terminal.progress("waiting")) {
         progress.setStep(
             "for the worker to update the facts, at most " + timeout.toMinutes() + " min");
-        reading = facts.await(changedAt, timeout, Sleeper.SYSTEM);
+        reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM);
       }
     }
     if (reading.includes(changedAt)) {
@@ -57,6 +62,6 @@ final class FactsWait {
                   reading.describe(),
                   FactProgress.ADVICE));
     }
-    reading.failures().forEach(failure -> terminal.log("warning: " + failure));
+    reading.failures().forEach(failure -> terminal.log("warning: " + failure.line()));
   }
 }

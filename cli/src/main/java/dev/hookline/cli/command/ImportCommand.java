@@ -130,7 +130,7 @@ public final class ImportCommand implements Callable<Integer> {
             + plan.now().plus(plan.redeliveryWindow()).truncatedTo(ChronoUnit.SECONDS));
     result.skipped().forEach(step -> terminal.print("skipped " + step));
     if (result.sent() > 0) {
-      FactsWait.afterImport(installation, terminal);
+      FactsWait.afterImport(installation, terminal, org);
     }
     terminal.result(
         object(

@@ -81,7 +81,7 @@ public final class ImportGitCommand implements Callable<Integer> {
       } else {
         Installation installation = installationOption.load(context);
         result = importInto(installation, context, git, name, terminal);
-        FactsWait.afterImport(installation, terminal);
+        FactsWait.afterImport(installation, terminal, name);
         terminal.print(
             "to see the metrics: hookline panel dora --org %s --repo %s"
                 .formatted(name, git.remote().name()));

@@ -8,6 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.rebuild.Rebuild;
@@ -85,7 +86,7 @@ public final class RebuildCommand implements Callable<Integer> {
           "%d payloads are unreadable for their provider; their objects are kept. Examples: %s"
               .formatted(result.unreadable(), String.join(", ", result.unreadableExamples())));
     }
-    FactsWait.run(installation, terminal);
+    FactsWait.run(installation, terminal, FactProgress.ALL);
     terminal.result(
         JsonNodeFactory.instance
             .objectNode()

@@ -146,6 +146,7 @@ public record StatusReport(
     return "current until %s, %s ago"
             .formatted(
                 facts.currentAt().truncatedTo(ChronoUnit.SECONDS), status.text("facts_age_seconds"))
+        + (facts.behind().isEmpty() ? "" : "; organisations behind: " + facts.behind().size())
         + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes());
   }
 
@@ -203,11 +204,24 @@ public record StatusReport(
             .filter(FactProgress.Reading::hasFacts)
             .map(facts -> facts.currentAt().toString())
             .orElse(null));
+    ObjectNode behind = result.putObject("facts_behind");
+    status.facts().ifPresent(facts -> addBehind(facts, behind));
+    result.set(
+        "failed_scopes",
+        json.valueToTree(status.facts().map(FactProgress.Reading::failures).orElse(List.of())));
     result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
     organisations.hooks().stream()
         .map(HookCompleteness::json)
         .forEach(result.putArray("completeness")::add);
     result.set("problems", json.valueToTree(status.problems()));
     return result;
+  }
+
+  /** Adds until when the facts of each organisation that is behind are current; null if never. */
+  private static void addBehind(FactProgress.Reading facts, ObjectNode json) {
+    for (String org : facts.behind()) {
+      FactProgress.Reading reading = facts.of(org);
+      json.put(org, reading.hasFacts() ? reading.currentAt().toString() : null);
+    }
   }
 }

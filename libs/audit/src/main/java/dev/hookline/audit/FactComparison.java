@@ -130,7 +130,7 @@ final class FactComparison {
 
   /** Waits until the facts include this time. Returns empty on success, and a result on timeout. */
   private Optional<Result> await(Instant time) {
-    FactProgress.Reading reading = progress.await(time, timeout, sleeper);
+    FactProgress.Reading reading = progress.await(FactProgress.ALL, time, timeout, sleeper);
     if (reading.includes(time)) {
       return Optional.empty();
     }

@@ -104,7 +104,8 @@ class FactComparisonIT {
     FactProgress.Reading reading = new FactProgress(analyst).read();
 
     assertThat(reading.failedScopes()).isEqualTo(1);
-    assertThat(reading.failures()).singleElement().asString().contains("in acme", "a bug");
+    assertThat(reading.failures().get(0).line()).contains("in acme", "a bug");
+    assertThat(reading.of("other").failures()).isEmpty();
   }
 
   private static FactComparison.Result compare(Runnable worker) {

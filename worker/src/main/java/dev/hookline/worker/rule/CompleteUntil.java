@@ -12,31 +12,49 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.worker.WorkerConfig;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a recent time up to which every accepted event is in the views. It follows a marker through
- * the pipeline: the outbox holds no event, the job has caught up with Kafka, and the facts include
- * what it wrote. Not thread-safe.
+ * Finds a recent time up to which every accepted event of an organisation is in the views. It
+ * follows a marker through the pipeline: the outbox holds no event, the job has caught up with
+ * Kafka, and the organisation's facts include what the job wrote. Not thread-safe.
  */
 final class CompleteUntil implements AutoCloseable {
 
-  /** An older marker is stale, and is replaced. */
+  /** An older marker is stale, and is dropped. */
   private static final Duration MAX_MARKER_AGE = Duration.ofMinutes(3);
 
   private final WorkerConfig config;
   private final Outbox outbox;
   private final FactProgress facts;
+
+  /** The markers that have passed the job, and wait for some organisation's facts. Newest first. */
+  private final Deque<Marker> written = new ArrayDeque<>();
+
+  private final Map<String, Instant> lastComplete = new HashMap<>();
   private @Nullable WebhookLog log;
+  private FactProgress.@Nullable Reading progress;
+
+  /** The marker that has not passed the job yet. */
   private @Nullable Marker marker;
+
   private String waitingFor = "the first check";
 
   private static final class Marker {
     final Instant at = Instant.now();
     @Nullable CatchUp catchUp;
     @Nullable Instant writtenAt;
+    boolean hasReachedAnyFacts;
+
+    boolean isStale() {
+      return at.plus(MAX_MARKER_AGE).isBefore(Instant.now());
+    }
   }
 
   CompleteUntil(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
@@ -45,22 +63,50 @@ final class CompleteUntil implements AutoCloseable {
     this.facts = new FactProgress(clickHouse);
   }
 
-  /** Advances the marker. Once it has passed every step, returns its time and starts a new one. */
-  Optional<Instant> poll() {
-    if (marker == null || marker.at.plus(MAX_MARKER_AGE).isBefore(Instant.now())) {
+  /** Advances the markers. A new marker starts once any organisation's facts include the last. */
+  void poll() {
+    // After a restore the job goes back, and has to write a marker's events again.
+    written.removeIf(
+        old -> progress.includes(old.writtenAt) || old.isStale() || !old.catchUp.poll());
+    boolean needsMarker =
+        marker == null
+            ? written.isEmpty() || written.getFirst().hasReachedAnyFacts
+            : marker.isStale();
+    if (needsMarker) {
       marker = new Marker();
     }
-    if (!(isInKafka() && isWritten() && isInFacts())) {
-      return Optional.empty();
+    boolean isNewlyWritten = marker != null && isInKafka() && isWritten();
+    if (isNewlyWritten || !written.isEmpty()) {
+      progress = facts.read();
     }
-    Instant complete = marker.at;
-    marker = null;
-    return Optional.of(complete);
+    if (isNewlyWritten) {
+      marker.writtenAt = progress.now();
+      written.addFirst(marker);
+      marker = null;
+    }
   }
 
-  /** Names the step that the marker has not passed. */
-  String waitingFor() {
-    return waitingFor;
+  /** Returns the time of the newest marker in an organisation's facts, once for each marker. */
+  Optional<Instant> advance(String org) {
+    for (Marker candidate : written) {
+      if (candidate.at.isAfter(last(org)) && progress.of(org).includes(candidate.writtenAt)) {
+        candidate.hasReachedAnyFacts = true;
+        lastComplete.put(org, candidate.at);
+        return Optional.of(candidate.at);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the last time that {@link #advance} has returned; {@link Instant#MIN} if none. */
+  Instant last(String org) {
+    return lastComplete.getOrDefault(org, Instant.MIN);
+  }
+
+  /** Names the step that an organisation's next marker has not passed. */
+  String waitingFor(String org) {
+    boolean isWritten = !written.isEmpty() && written.getFirst().at.isAfter(last(org));
+    return isWritten ? "the worker to update the facts of " + org : waitingFor;
   }
 
   private boolean isInKafka() {
@@ -78,19 +124,9 @@ final class CompleteUntil implements AutoCloseable {
   }
 
   private boolean isWritten() {
-    boolean written = marker.catchUp.poll();
+    boolean isWritten = marker.catchUp.poll();
     waitingFor = marker.catchUp.waitingFor();
-    marker.writtenAt = written ? marker.writtenAt : null;
-    return written;
-  }
-
-  private boolean isInFacts() {
-    waitingFor = "the worker to update the facts";
-    FactProgress.Reading reading = facts.read();
-    if (marker.writtenAt == null) {
-      marker.writtenAt = reading.now();
-    }
-    return reading.includes(marker.writtenAt);
+    return isWritten;
   }
 
   @Override

@@ -57,7 +57,7 @@ public final class RuleRunner implements PeriodicTask {
   private final ClickHouseClient clickhouse;
   private final CompleteUntil completeness;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
-  private Instant lastComplete = Instant.MIN;
+  private final Map<Path, Map<String, RuleStatus>> statusesByOrganisation = new HashMap<>();
   private volatile Map<Path, RuleStatus> statuses = Map.of();
 
   /**
@@ -99,6 +99,7 @@ public final class RuleRunner implements PeriodicTask {
           }
         });
     queries.keySet().retainAll(latest.keySet());
+    statusesByOrganisation.keySet().retainAll(latest.keySet());
     statuses = latest;
   }
 
@@ -114,8 +115,8 @@ public final class RuleRunner implements PeriodicTask {
   private final class Round {
     private final Set<String> names = new HashSet<>();
     private @Nullable List<String> organisations;
-    private boolean completenessChecked;
-    private boolean complete;
+    private final Map<String, Optional<Instant>> completeUntil = new HashMap<>();
+    private @Nullable Map<String, String> incomplete;
 
     RuleStatus run(Path file) {
       String name = file.getFileName().toString();
@@ -129,9 +130,7 @@ public final class RuleRunner implements PeriodicTask {
         if (!config.destinations().get(rule.destination()).isOn()) {
           return new RuleStatus(name, "off", "destination " + rule.destination() + " has no URL");
         }
-        return rule.needsCompleteData()
-            ? runIfComplete(file)
-            : insert(queries.get(file), Instant.now().plus(RuleQuery.CLOCK_SKEW), Map.of());
+        return runForEachOrganisation(file);
       } catch (RuleException | SettingException e) {
         return new RuleStatus(name, "broken", e.getMessage());
       } catch (ClickHouseException | OutboxException e) {
@@ -143,50 +142,68 @@ public final class RuleRunner implements PeriodicTask {
       }
     }
 
-    private RuleStatus runIfComplete(Path file) {
-      if (!completenessChecked) {
-        completenessChecked = true;
-        Optional<Instant> until = completeness.poll();
-        complete = until.isPresent();
-        lastComplete = until.orElse(lastComplete);
-      }
-      if (complete) {
-        Map<String, String> incomplete = new HashMap<>();
-        clickhouse.forEachRow(
-            Sql.of(INCOMPLETE),
-            row -> incomplete.put(row.path("org").asText(), row.path("reason").asText()));
-        return insert(queries.get(file), lastComplete, incomplete);
-      }
-      RuleStatus waiting =
-          new RuleStatus(
-              queries.get(file).rule().name(), "waiting", "for " + completeness.waitingFor());
-      return lastComplete.plus(REPORT_WAITING_AFTER).isAfter(Instant.now())
-          ? statuses.getOrDefault(file, waiting)
-          : waiting;
-    }
-
-    private RuleStatus insert(RuleQuery query, Instant until, Map<String, String> incomplete) {
-      if (organisations == null && query.rule().org().isEmpty()) {
+    /** Returns the status of the last organisation for which the rule is not running, if any. */
+    private RuleStatus runForEachOrganisation(Path file) {
+      RuleQuery query = queries.get(file);
+      Rule rule = query.rule();
+      if (organisations == null && rule.org().isEmpty()) {
         organisations = RuleQuery.organisations(clickhouse);
       }
-      Rule rule = query.rule();
-      RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.destination());
+      Map<String, RuleStatus> previous =
+          statusesByOrganisation.computeIfAbsent(file, first -> new HashMap<>());
+      RuleStatus combined = running(rule);
       for (String org : rule.org().map(List::of).orElse(organisations)) {
-        try {
-          if (incomplete.containsKey(org)) {
-            status = new RuleStatus(rule.name(), "waiting", incomplete.get(org));
-          } else {
-            Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
-            query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
-          }
-        } catch (FactsChangingException e) {
-          status = new RuleStatus(rule.name(), "waiting", e.getMessage());
-        } catch (RuleException e) {
-          status = new RuleStatus(rule.name(), "broken", e.getMessage());
-        }
+        RuleStatus status =
+            rule.needsCompleteData()
+                ? runIfComplete(query, org, previous.get(org))
+                : insert(query, org, Instant.now().plus(RuleQuery.CLOCK_SKEW));
+        previous.put(org, status);
+        combined = status.state().equals("running") ? combined : status;
       }
-      return status;
+      return combined;
     }
+
+    private RuleStatus runIfComplete(RuleQuery query, String org, @Nullable RuleStatus previous) {
+      if (completeUntil.isEmpty()) {
+        completeness.poll();
+      }
+      String name = query.rule().name();
+      Optional<Instant> until = completeUntil.computeIfAbsent(org, completeness::advance);
+      if (until.isEmpty()) {
+        boolean ranRecently =
+            completeness.last(org).plus(REPORT_WAITING_AFTER).isAfter(Instant.now());
+        return ranRecently && previous != null
+            ? previous
+            : new RuleStatus(name, "waiting", "for " + completeness.waitingFor(org));
+      }
+      if (incomplete == null) {
+        Map<String, String> reasons = new HashMap<>();
+        clickhouse.forEachRow(
+            Sql.of(INCOMPLETE),
+            row -> reasons.put(row.path("org").asText(), row.path("reason").asText()));
+        incomplete = reasons;
+      }
+      return incomplete.containsKey(org)
+          ? new RuleStatus(name, "waiting", incomplete.get(org))
+          : insert(query, org, until.get());
+    }
+
+    private RuleStatus insert(RuleQuery query, String org, Instant until) {
+      Rule rule = query.rule();
+      try {
+        Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
+        query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
+        return running(rule);
+      } catch (FactsChangingException e) {
+        return new RuleStatus(rule.name(), "waiting", e.getMessage());
+      } catch (RuleException e) {
+        return new RuleStatus(rule.name(), "broken", e.getMessage());
+      }
+    }
+  }
+
+  private static RuleStatus running(Rule rule) {
+    return new RuleStatus(rule.name(), "running", "sends to " + rule.destination());
   }
 
   @Override

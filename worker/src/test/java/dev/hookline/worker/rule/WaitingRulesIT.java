@@ -115,7 +115,7 @@ class WaitingRulesIT extends RuleFixture {
           .get();
       awaitDetail(runner, 0, "for checkpoints of the job");
       views.insert(org, webhooks);
-      awaitDetail(runner, 1, "for the worker to update the facts");
+      awaitDetail(runner, 1, "for the worker to update the facts of ");
       String scope =
           "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('" + org + "', 'x', ";
       views.run(scope + "'failed', 1)");
@@ -123,7 +123,10 @@ class WaitingRulesIT extends RuleFixture {
       eventually(
           () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
       assertThat(table.rows("text")).isEmpty();
+      // The facts of the other organisations stay behind, and must not delay this one.
+      views.updateFacts();
       views.run("TRUNCATE TABLE fact_progress");
+      views.run("INSERT INTO fact_progress SELECT '" + org + "', now() + INTERVAL 1 DAY");
       awaitRun(runner);
     }
     assertThat(table.rows("text"))
@@ -183,14 +186,13 @@ class WaitingRulesIT extends RuleFixture {
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {
-              views.updateFacts();
-              assertThat(detail(runner, 1)).matches("for .* (missing|unchecked)");
+              assertThat(detail(runner, 1)).startsWith("for ").doesNotEndWith(org);
               assertThat(table.rows("text")).isNotEmpty();
             });
   }
 
   private void awaitDetail(RuleRunner runner, int checkpointsPerRun, String expected) {
-    eventually(() -> assertThat(detail(runner, checkpointsPerRun)).isEqualTo(expected));
+    eventually(() -> assertThat(detail(runner, checkpointsPerRun)).startsWith(expected));
   }
 
   /** After enough runs for the marker to pass every step that is not blocked. */

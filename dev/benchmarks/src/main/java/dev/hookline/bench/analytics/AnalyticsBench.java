@@ -61,7 +61,9 @@ public final class AnalyticsBench extends Benchmark {
           "INSERT INTO catalogs (org, document, version) SELECT {org:String}, {document:String}, 1");
   private static final Sql FACTS_NEWER_THAN =
       Sql.of(
-          "SELECT count() FROM fact_progress WHERE toUnixTimestamp64Micro(current_at) > {micros:Int64}");
+          """
+          SELECT count() FROM fact_progress
+          WHERE org IN ('', {org:String}) AND toUnixTimestamp64Micro(current_at) > {micros:Int64}""");
   private static final Sql FAILED_SCOPES =
       Sql.of("SELECT count() FROM fact_scopes FINAL WHERE state = 'failed'");
   private static final Sql DEPLOYED_CHANGES =

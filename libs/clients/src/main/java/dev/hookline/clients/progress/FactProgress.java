@@ -1,6 +1,7 @@
 package dev.hookline.clients.progress;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -9,6 +10,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads how far the worker has computed the facts. The analyst's client is enough. */
 public record FactProgress(ClickHouseClient clickHouse) {
@@ -17,28 +21,117 @@ public record FactProgress(ClickHouseClient clickHouse) {
   public static final String ADVICE =
       "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
 
+  /** Older facts are behind. An idle worker reports every 10 seconds. */
+  public static final Duration MAX_AGE = Duration.ofSeconds(30);
+
+  /** Stands for all organisations, here and in the table {@code fact_progress}. */
+  public static final String ALL = "";
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final int MAX_NAMED_ORGANISATIONS = 5;
+
+  /** The second part gives a row for all organisations even if the table is empty. */
   private static final Sql PROGRESS =
       Sql.of(
           """
-          SELECT toUnixTimestamp64Milli(now64(3)) AS now,
-              toUnixTimestamp64Milli(max(current_at)) AS current
-          FROM fact_progress""");
+          SELECT org, toUnixTimestamp64Milli(now64(3)) AS now, max(millis) AS current
+          FROM (SELECT org, toUnixTimestamp64Milli(current_at) AS millis FROM fact_progress
+                UNION ALL SELECT '', 0)
+          GROUP BY org""");
+
   private static final Sql FAILURES =
       Sql.of(
           """
-          SELECT org, scope, error, count() OVER () AS scopes
-          FROM fact_scopes FINAL WHERE state = 'failed' ORDER BY org, scope LIMIT 5""");
+          SELECT org, count() AS scopes, min(scope) AS first_scope, argMin(error, scope) AS first_error
+          FROM fact_scopes FINAL WHERE state = 'failed' GROUP BY org ORDER BY org""");
+
+  /**
+   * The scopes of an organisation that keep old facts, because they cannot be computed.
+   *
+   * @param scope the first of them by name
+   * @param error that scope's error, which may quote a payload
+   */
+  public record Failure(String org, long scopes, String scope, String error) {
+
+    /** Describes the failure for an operator. */
+    public String line() {
+      return withoutError() + ": " + error;
+    }
+
+    private String withoutError() {
+      return "The facts of %s%s in %s cannot be computed, and stay as they were"
+          .formatted(scope, scopes > 1 ? " and " + (scopes - 1) + " more" : "", org);
+    }
+  }
 
   /**
    * One reading. The times are on ClickHouse's clock.
    *
    * @param currentAt objects inserted before it are in the facts, unless their scope failed; the
    *     epoch if no worker has computed facts yet
-   * @param failedScopes how many scopes keep old facts, because they cannot be computed
-   * @param failures a line for each of the first five failed scopes, with its error
+   * @param organisations the same time for each organisation that has objects, sorted by name;
+   *     never before {@code currentAt}
    */
-  public record Reading(Instant now, Instant currentAt, long failedScopes, List<String> failures) {
+  public record Reading(
+      Instant now, Instant currentAt, Map<String, Instant> organisations, List<Failure> failures) {
+
+    /** Returns the part of this reading that is about one organisation, or about {@link #ALL}. */
+    public Reading of(String org) {
+      if (org.equals(ALL)) {
+        return this;
+      }
+      Instant time = organisations.getOrDefault(org, currentAt);
+      return new Reading(
+          now,
+          time,
+          Map.of(org, time),
+          failures.stream().filter(failure -> failure.org().equals(org)).toList());
+    }
+
+    /** Returns how many scopes keep old facts. */
+    public long failedScopes() {
+      return failures.stream().mapToLong(Failure::scopes).sum();
+    }
+
+    /** Returns the organisations whose facts are older than {@link #MAX_AGE}, sorted by name. */
+    public List<String> behind() {
+      return organisations.keySet().stream()
+          .filter(org -> of(org).age().compareTo(MAX_AGE) > 0)
+          .toList();
+    }
+
+    /**
+     * Returns sentences on the organisations whose metrics are behind or have a failed scope. It
+     * names the first five of each kind.
+     *
+     * @param withErrors whether to include the errors, which may name people
+     */
+    public List<String> warnings(boolean withErrors) {
+      Stream<String> failed =
+          failures.stream()
+              .map(
+                  failure ->
+                      withErrors
+                          ? failure.line()
+                          : failure.withoutError() + ". 'hookline status' has the error.");
+      return Stream.concat(
+              behind().stream().limit(MAX_NAMED_ORGANISATIONS).map(this::describeLag),
+              failed.limit(MAX_NAMED_ORGANISATIONS))
+          .toList();
+    }
+
+    private String describeLag(String org) {
+      Reading reading = of(org);
+      return reading.hasFacts()
+          ? "The metrics of %s are %s behind: they may lack events since %s."
+              .formatted(
+                  org,
+                  Numbers.duration((double) reading.age().toSeconds()),
+                  reading.currentAt.truncatedTo(ChronoUnit.SECONDS))
+          : "The metrics of "
+              + org
+              + " are not complete yet: the worker has not computed all of them.";
+    }
 
     /** Returns whether the facts include what was inserted up to this time. */
     public boolean includes(Instant time) {
@@ -50,7 +143,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
       return includes(Instant.EPOCH);
     }
 
-    /** Returns how old the facts are. An idle worker reports every 10 seconds. */
+    /** Returns how old the facts are. */
     public Duration age() {
       return includes(now) ? Duration.ZERO : Duration.between(currentAt, now);
     }
@@ -63,39 +156,43 @@ public record FactProgress(ClickHouseClient clickHouse) {
     }
   }
 
-  /** Queries the server. */
+  /** Queries the server. The reading is about all organisations. */
   public Reading read() {
     // Read the progress first, so that no earlier failure is missed.
-    JsonNode row = clickHouse.query(PROGRESS).at("/data/0");
-    JsonNode failed = clickHouse.query(FAILURES).path("data");
-    List<String> failures = new ArrayList<>();
-    for (JsonNode scope : failed) {
+    JsonNode rows = clickHouse.query(PROGRESS).path("data");
+    Map<String, Instant> organisations = new TreeMap<>();
+    for (JsonNode row : rows) {
+      organisations.put(
+          row.path("org").asText(), Instant.ofEpochMilli(row.path("current").asLong()));
+    }
+    Instant ofAll = organisations.remove(ALL);
+    organisations.replaceAll((org, time) -> time.isAfter(ofAll) ? time : ofAll);
+    List<Failure> failures = new ArrayList<>();
+    for (JsonNode row : clickHouse.query(FAILURES).path("data")) {
       failures.add(
-          "the facts of %s in %s cannot be computed, and stay as they were: %s"
-              .formatted(
-                  scope.path("scope").asText(),
-                  scope.path("org").asText(),
-                  scope.path("error").asText()));
+          new Failure(
+              row.path("org").asText(),
+              row.path("scopes").asLong(),
+              row.path("first_scope").asText(),
+              row.path("first_error").asText()));
     }
     return new Reading(
-        Instant.ofEpochMilli(row.path("now").asLong()),
-        Instant.ofEpochMilli(row.path("current").asLong()),
-        failed.at("/0/scopes").asLong(),
-        List.copyOf(failures));
+        Instant.ofEpochMilli(rows.at("/0/now").asLong()), ofAll, organisations, failures);
   }
 
   /**
    * Waits until the facts include what was inserted up to this time, on ClickHouse's clock.
    *
-   * @return the last reading, which does not {@link Reading#includes include} the time after a
-   *     timeout
+   * @param org the organisation whose facts to wait for, or {@link #ALL}
+   * @return the last reading of that organisation, which does not {@link Reading#includes include}
+   *     the time after a timeout
    */
-  public Reading await(Instant time, Duration timeout, Sleeper sleeper) {
+  public Reading await(String org, Instant time, Duration timeout, Sleeper sleeper) {
     long deadline = sleeper.nanoTime() + timeout.toNanos();
-    Reading reading = read();
+    Reading reading = read().of(org);
     while (!reading.includes(time) && deadline - sleeper.nanoTime() > 0) {
       sleeper.sleepOrFail(POLL_INTERVAL);
-      reading = read();
+      reading = read().of(org);
     }
     return reading;
   }

@@ -40,7 +40,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       status.figures().put("facts_age_seconds", facts.age().toMillis() / 1000.0);
     }
     status.figures().put("failed_scopes", (double) facts.failedScopes());
-    status.warnings.addAll(facts.failures());
+    status.warnings.addAll(facts.warnings(/* withErrors= */ true));
   }
 
   private void readFigures(Map<String, Double> figures) {

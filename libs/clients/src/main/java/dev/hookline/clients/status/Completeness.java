@@ -10,6 +10,7 @@ import static dev.hookline.clients.status.Component.WORKER;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.FactProgress;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +33,8 @@ public record Completeness(String level, String title, String reason, @Nullable 
   /** Twice the maximum of the worker's audit.interval. */
   private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
-  /** An idle worker reports every 10 s. A very large repository may take it minutes. */
-  private static final double MAX_FACTS_AGE_SECONDS = 180;
-
   /** Applies while the worker does not respond. Another worker may have taken over. */
-  private static final double MAX_UNATTENDED_FACTS_AGE_SECONDS = 20;
+  private static final Duration MAX_UNATTENDED_FACTS_AGE = Duration.ofSeconds(20);
 
   /** The job reads this many records in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
@@ -49,11 +47,16 @@ public record Completeness(String level, String title, String reason, @Nullable 
     return new Completeness("warning", title, reason, null);
   }
 
+  /** Evaluates a status for all organisations. */
+  public static Completeness of(Status status) {
+    return of(status, FactProgress.ALL);
+  }
+
   /**
    * Evaluates a status. The level is good only if an audit has passed, and the pipeline is working
-   * now.
+   * now. The facts of other organisations do not count.
    */
-  public static Completeness of(Status status) {
+  public static Completeness of(Status status, String org) {
     if (!status.isUp(CLICKHOUSE)) {
       return bad(
           "ClickHouse is down",
@@ -79,15 +82,17 @@ public record Completeness(String level, String title, String reason, @Nullable 
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
-    if (count(status, "failed_scopes") > 0) {
+    FactProgress.Reading facts = status.facts().orElseThrow().of(org);
+    if (facts.failedScopes() > 0) {
       return bad(
           "Some metrics are stale",
           "The worker cannot compute some facts, and keeps their old values."
               + " 'hookline status' names them, with the error.");
     }
     return lagReason(status)
+        .or(() -> factLagReason(status, facts))
         .map(reason -> warning("Data is behind", reason))
-        .orElseGet(() -> byAudit(status));
+        .orElseGet(() -> byAudit(status, facts));
   }
 
   static String lostEvents(Status status) {
@@ -129,24 +134,24 @@ public record Completeness(String level, String title, String reason, @Nullable 
           status.text("missing")
               + " deliveries of GitHub have not arrived. 'hookline reconcile github' requests them.");
     }
-    return factLagReason(status);
+    return Optional.empty();
   }
 
-  private static Optional<String> factLagReason(Status status) {
+  private static Optional<String> factLagReason(Status status, FactProgress.Reading facts) {
     Health worker = status.components().getOrDefault(WORKER, Health.UP);
     boolean down = worker.state() == Health.State.DOWN;
-    double maxAge = down ? MAX_UNATTENDED_FACTS_AGE_SECONDS : MAX_FACTS_AGE_SECONDS;
-    if (age(status, "facts_age_seconds") <= maxAge) {
+    if (facts.age().compareTo(down ? MAX_UNATTENDED_FACTS_AGE : FactProgress.MAX_AGE) <= 0) {
       return Optional.empty();
     }
     return Optional.of(
-        status.facts().map(facts -> facts.describe() + " ").orElse("")
+        facts.describe()
+            + " "
             + (down
                 ? "The worker computes them, and does not respond. Start it."
                 : FactProgress.ADVICE));
   }
 
-  private static Completeness byAudit(Status status) {
+  private static Completeness byAudit(Status status, FactProgress.Reading facts) {
     if (age(status, "complete_age_seconds") > MAX_COMPLETE_AGE_SECONDS) {
       return warning(
           "No recent audit",
@@ -163,8 +168,8 @@ public record Completeness(String level, String title, String reason, @Nullable 
     double unreadable = count(status, "rejected");
     String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
-        "The audits found no event lost or counted twice until %s, and the job is up to date.%s"
-            .formatted(until, status.facts().map(facts -> " " + facts.describe()).orElse(""));
+        "The audits found no event lost or counted twice until %s, and the job is up to date. %s"
+            .formatted(until, facts.describe());
     return unreadable == 0
         ? new Completeness("good", "All accepted events counted", reason, until)
         : new Completeness(

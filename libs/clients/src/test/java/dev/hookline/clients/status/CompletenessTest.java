@@ -13,18 +13,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CompletenessTest {
+  private static final Instant NOW = Instant.parse("2026-03-02T14:00:21.123Z");
+
   private final Status status = new Status();
 
   @BeforeEach
   void everythingIsUp() {
+    setFacts(5);
     Stream.of(Component.values())
         .forEach(component -> status.components().put(component, Health.UP));
     status
         .figures()
         .putAll(
             Map.of(
-                "facts_age_seconds",
-                5.0,
                 "audit_ok",
                 1.0,
                 "complete_age_seconds",
@@ -66,10 +67,6 @@ class CompletenessTest {
     "audit_gap, 1, Some events were never audited",
     "complete_age_seconds, , No recent audit",
     "complete_age_seconds, 1201, No recent audit",
-    "facts_age_seconds, 180, All accepted events counted",
-    "facts_age_seconds, 181, Data is behind",
-    "facts_age_seconds, , Data is behind",
-    "failed_scopes, 1, Some metrics are stale",
     "running_seconds, 29, Data is behind",
     "too_large, 2, All accepted events counted",
     "outbox_events, 1, Data is behind",
@@ -106,14 +103,39 @@ class CompletenessTest {
 
   @Test
   void withoutTheWorkerTheFactsAreSoonBehind() {
-    Instant at = Instant.parse("2026-03-02T14:00:00.123Z");
-    status.facts = new FactProgress.Reading(at.plusSeconds(21), at, 0, List.of());
-    status.figures().put("facts_age_seconds", 21.0);
+    setFacts(21);
     status.components().put(Component.WORKER, Health.down("killed"));
 
     assertThat(Completeness.of(status).reason())
         .startsWith("The metrics are current until 2026-03-02T14:00:00Z.")
         .endsWith("Start it.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, All accepted events counted", "31, Data is behind"})
+  void oldFactsConcernOnlyTheirOrganisation(int ageSeconds, String title) {
+    setFacts(ageSeconds);
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+    assertThat(Completeness.of(status, "busy").title()).isEqualTo(title);
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
+  }
+
+  @Test
+  void aFailedScopeConcernsOnlyItsOrganisation() {
+    setFacts(5, new FactProgress.Failure("busy", 1, "ci/github/7", "a bug"));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
+    assertThat(Completeness.of(status, "busy").title()).isEqualTo("Some metrics are stale");
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
+  }
+
+  /** The facts of the organisation busy have the given age, and those of quiet are current. */
+  private void setFacts(int ageSeconds, FactProgress.Failure... failures) {
+    Instant currentAt = NOW.minusSeconds(ageSeconds);
+    status.facts =
+        new FactProgress.Reading(
+            NOW, currentAt, Map.of("busy", currentAt, "quiet", NOW), List.of(failures));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.io.IOException;
@@ -27,6 +28,7 @@ public final class HtmlReport {
       String filter,
       String service,
       String created,
+      List<String> factWarnings,
       Map<String, List<PanelHeader>> pages,
       Map<String, ResultTable> tables) {}
 
@@ -38,6 +40,11 @@ public final class HtmlReport {
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if ClickHouse gives no result
    */
   public static String of(PanelReader reader, PanelFilter filter) {
+    List<String> factWarnings =
+        new FactProgress(reader.clickhouse())
+            .read()
+            .of(filter.org())
+            .warnings(reader.people() == PeopleVisibility.VISIBLE);
     Map<String, List<PanelHeader>> pages = PanelHeader.byPage();
     pages.keySet().retainAll(PAGES);
     Map<String, ResultTable> tables = new LinkedHashMap<>();
@@ -50,7 +57,13 @@ public final class HtmlReport {
     JsonNode data =
         new ObjectMapper()
             .valueToTree(
-                new Data(filter.toString(), filter.service(), created.toString(), pages, tables));
+                new Data(
+                    filter.toString(),
+                    filter.service(),
+                    created.toString(),
+                    factWarnings,
+                    pages,
+                    tables));
     // A title must not be able to end the element that holds the data.
     return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
   }

@@ -85,7 +85,8 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
   static void awaitFacts(Installation installation) {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();
-    FactProgress.Reading reading = facts.await(now, FACTS_TIMEOUT, Sleeper.SYSTEM);
+    FactProgress.Reading reading =
+        facts.await(FactProgress.ALL, now, FACTS_TIMEOUT, Sleeper.SYSTEM);
     if (!reading.includes(now)) {
       throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
     }
