@@ -2,11 +2,9 @@ package dev.hookline.contract;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -126,15 +124,12 @@ public final class RecordCodec {
   }
 
   private static String text(String name, byte[] bytes) throws InvalidRecordException {
-    try {
-      return UTF_8
-          .newDecoder()
-          .onMalformedInput(CodingErrorAction.REPORT)
-          .decode(ByteBuffer.wrap(bytes))
-          .toString();
-    } catch (CharacterCodingException e) {
+    String text = new String(bytes, UTF_8);
+    // Malformed input is decoded as U+FFFD, which has other bytes.
+    if (!Arrays.equals(text.getBytes(UTF_8), bytes)) {
       throw new InvalidRecordException(RejectReason.INVALID_HEADER, name + " is not UTF-8");
     }
+    return text;
   }
 
   private static InvalidRecordException invalid(String name, String value) {

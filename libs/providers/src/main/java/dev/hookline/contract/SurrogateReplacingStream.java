@@ -3,6 +3,9 @@ package dev.hookline.contract;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /**
  * Streams JSON, and replaces each escaped unpaired surrogate with an escaped U+FFFD. RFC 8259
@@ -12,6 +15,9 @@ import java.io.InputStream;
 final class SurrogateReplacingStream extends InputStream {
   private static final byte[] REPLACEMENT = "\\ufffd".getBytes(US_ASCII);
   private static final int ESCAPE_LENGTH = REPLACEMENT.length;
+  private static final VarHandle EIGHT_BYTES =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long LOWEST_BITS = 0x0101010101010101L;
 
   private final byte[] json;
   private int position;
@@ -57,10 +63,19 @@ final class SurrogateReplacingStream extends InputStream {
 
   private int nextBackslash(int from) {
     int i = from;
+    while (i + Long.BYTES <= position && !hasBackslash((long) EIGHT_BYTES.get(json, i))) {
+      i += Long.BYTES;
+    }
     while (i < position && json[i] != '\\') {
       i++;
     }
     return i;
+  }
+
+  /** The XOR turns each backslash into zero, and only a zero byte starts a borrow. */
+  private static boolean hasBackslash(long bytes) {
+    long zeroed = bytes ^ (LOWEST_BITS * '\\');
+    return ((zeroed - LOWEST_BITS) & ~zeroed & (LOWEST_BITS << 7)) != 0;
   }
 
   private void replace(byte[] buffer, int offset, int start) {

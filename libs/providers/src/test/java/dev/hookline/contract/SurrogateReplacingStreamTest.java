@@ -4,9 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class SurrogateReplacingStreamTest {
+
+  @Test
+  void findsAnEscapeAtEveryOffsetOfLongText() throws IOException {
+    for (int offset = 0; offset < 20; offset++) {
+      String json = "x".repeat(offset) + "ä]\\ud800" + "ü[".repeat(9);
+      assertThat(new SurrogateReplacingStream(json.getBytes(UTF_8)).readAllBytes())
+          .isEqualTo(json.replace("d800", "fffd").getBytes(UTF_8));
+    }
+  }
 
   @Test
   void replacesOnlyUnpairedEscapesWhereverAReadEnds() {

@@ -3,6 +3,7 @@ package dev.hookline.provider.json;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
@@ -31,6 +32,10 @@ public final class Timestamps {
           .toFormatter(Locale.ROOT)
           // Otherwise February 30 is read as February 28.
           .withResolverStyle(ResolverStyle.STRICT);
+
+  /** GitHub's usual form. An event has many such times, and {@link #FORMAT} is slow. */
+  private static final Pattern UTC_SECONDS =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ");
 
   private static final Pattern GITLAB_FORMAT =
       Pattern.compile("([0-9-]{10})[ T]([0-9:.]{8,18}) ?(UTC|Z|[+-][0-9:]{2,5})");
@@ -81,9 +86,25 @@ public final class Timestamps {
       return Optional.empty(); // avoids the cost of an exception for an absent field
     }
     try {
-      return Optional.of(FORMAT.parse(text, OffsetDateTime::from).toInstant());
+      OffsetDateTime time =
+          UTC_SECONDS.matcher(text).matches()
+              ? ofUtcSeconds(text)
+              : FORMAT.parse(text, OffsetDateTime::from);
+      return Optional.of(time.toInstant());
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  private static OffsetDateTime ofUtcSeconds(String text) {
+    return OffsetDateTime.of(
+        Integer.parseInt(text, 0, 4, 10),
+        Integer.parseInt(text, 5, 7, 10),
+        Integer.parseInt(text, 8, 10, 10),
+        Integer.parseInt(text, 11, 13, 10),
+        Integer.parseInt(text, 14, 16, 10),
+        Integer.parseInt(text, 17, 19, 10),
+        /* nanoOfSecond= */ 0,
+        ZoneOffset.UTC);
   }
 }
