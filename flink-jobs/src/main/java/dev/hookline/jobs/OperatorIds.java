@@ -12,7 +12,7 @@ public final class OperatorIds {
   /** Validates the topic; its state is the topic's id and each partition's next offset. */
   public static final String TOPIC_GUARD = "topic-guard";
 
-  /** Decodes, normalizes and validates records; no state. */
+  /** Decodes and normalizes records, and encodes their rows; no state. */
   public static final String DECODE = "decode-webhook";
 
   /** Drops duplicates; its state is the first delivery of each identity. */

@@ -5,18 +5,16 @@ import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.objects.ObjectSink;
 import dev.hookline.jobs.reject.DeadLetters;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.jobs.rows.HourRows;
 import dev.hookline.jobs.rows.ObjectRows;
 import dev.hookline.jobs.rows.RejectRows;
-import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.DeliveryMode;
-import dev.hookline.sink.clickhouse.RecordMapping;
 import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.time.Duration;
@@ -34,8 +32,8 @@ import org.apache.flink.api.connector.sink2.Sink;
  * @param deadLetters receives the rejects that have a Kafka record
  */
 public record WebhookSinks(
-    Sink<NormalizedEvent> events,
-    Sink<NormalizedEvent> objects,
+    Sink<EncodedEvent> events,
+    Sink<EncodedEvent> objects,
     Sink<PersonHour> hours,
     Sink<Reject> rejects,
     Sink<Reject> deadLetters) {
@@ -49,12 +47,6 @@ public record WebhookSinks(
   private static final Duration OBJECT_FLUSH_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The block size for events. It is large, so that a checkpoint makes few parts for ClickHouse to
-   * merge.
-   */
-  private static final int MAX_EVENT_BLOCK_BYTES = 64_000_000;
-
-  /**
    * Returns the production sinks: the ClickHouse tables and the dead-letter topic.
    *
    * <p>Events are written exactly once, including materialized views. The other tables tolerate
@@ -63,14 +55,11 @@ public record WebhookSinks(
   public static WebhookSinks of(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();
     return new WebhookSinks(
-        WebhookSinks.<NormalizedEvent>sinkBuilder(
-                server,
-                EventRows.TABLE,
-                EventRows.SCHEMA,
-                config.hasHourlyActivity() ? EventRows::write : EventRows::writeWithoutPerson)
-            .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
+        WebhookSinks.<EncodedEvent>sinkBuilder(
+                server, EventRows.TABLE, EventRows.SCHEMA, EncodedEvent::write)
+            .partitionedBy(EventRows.PARTITION_BY, EncodedEvent::month)
             .deliveryMode(DeliveryMode.EXACTLY_ONCE)
-            .maxBlockBytes(MAX_EVENT_BLOCK_BYTES)
+            .maxBlockBytes(EventRows.MAX_BLOCK_BYTES)
             .parallelInserts(PARALLEL_INSERTS)
             .maxUncommittedBytes(server.maxUncommitted().bytes())
             .build(),
@@ -88,12 +77,13 @@ public record WebhookSinks(
   }
 
   private static ObjectSink objectSink(JobConfig.ClickHouse server) {
-    Map<String, Sink<ModelObject>> tables = new HashMap<>();
+    Map<String, Sink<byte[]>> tables = new HashMap<>();
     for (ObjectType type : ObjectTypes.all()) {
-      RecordMapping<ModelObject> mapping = ObjectRows.mapping(type);
+      TableSchema schema = ObjectRows.mapping(type).schema();
       tables.put(
           type.table(),
-          sinkBuilder(server, type.table(), mapping.schema(), mapping.rowMapper())
+          WebhookSinks.<byte[]>sinkBuilder(
+                  server, type.table(), schema, (bytes, row) -> row.encodedRow(bytes))
               .unpartitioned()
               .maxBlockBytes(ObjectRows.MAX_BLOCK_BYTES)
               .flushInterval(OBJECT_FLUSH_INTERVAL)

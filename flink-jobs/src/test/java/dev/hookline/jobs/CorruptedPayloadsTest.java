@@ -2,10 +2,11 @@ package dev.hookline.jobs;
 
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.management.ThreadMXBean;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.jobs.rows.ColumnLimits;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.model.Limits;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizeResult;
@@ -47,7 +48,7 @@ class CorruptedPayloadsTest {
   @Test
   void everyMutantIsRejectedOrFitsItsColumnsWithinBoundedMemory() {
     ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    ColumnLimits limits = new ColumnLimits();
+    EventEncoder encoder = new EventEncoder(/* hourlyActivity= */ true);
     Mutants.seeds().forEach(seed -> NORMALIZER.normalize(seed, 0, 0)); // loads the classes
     int events = 0;
     for (int number = 0; number < MUTANTS; number++) {
@@ -59,7 +60,9 @@ class CorruptedPayloadsTest {
           .isLessThan(MAX_ALLOCATED_FOR_ANY_BODY + MAX_ALLOCATED_PER_BYTE * mutant.body().length);
       if (result instanceof Normalized normalized) {
         events++;
-        assertThat(limits.validate(normalized.event())).as("%s", mutant).isEmpty();
+        assertThatCode(() -> encoder.encode(normalized.event()))
+            .as("%s", mutant)
+            .doesNotThrowAnyException();
         assertThat(normalized.event().objects().size()).isLessThanOrEqualTo(Limits.MAX_OBJECTS);
       }
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.jobs.objects.ObjectSink;
-import dev.hookline.model.ModelObject;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EncodedEvent.ObjectRow;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizeResult.Normalized;
 import dev.hookline.provider.NormalizedEvent;
@@ -23,21 +25,24 @@ import org.junit.jupiter.api.Test;
 
 class ObjectSinkTest {
 
-  private static final List<NormalizedEvent> EVENTS =
+  static final List<NormalizedEvent> EVENTS =
       Mutants.seeds().stream()
           .map(seed -> new WebhookNormalizer(TestEvent.LATENESS).normalize(seed, 0, 0))
           .map(result -> ((Normalized) result).event())
           .toList();
 
-  private final List<ModelObject> flushed = new CopyOnWriteArrayList<>();
+  private final List<EncodedEvent> events =
+      EVENTS.stream().map(new EventEncoder(/* hourlyActivity= */ true)::encode).toList();
+  private final List<ObjectRow> flushed = new CopyOnWriteArrayList<>();
 
   @Test
   void flushesEveryObjectBeforeTheBarrier() throws Exception {
     writeAndCheckpoint("");
 
     assertThat(flushed)
+        .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(
-            EVENTS.stream().flatMap(event -> event.objects().stream()).toList());
+            events.stream().flatMap(event -> event.objects().stream()).toList());
   }
 
   @Test
@@ -46,7 +51,7 @@ class ObjectSinkTest {
   }
 
   private void writeAndCheckpoint(String failingTable) throws Exception {
-    Map<String, Sink<ModelObject>> tables = new HashMap<>();
+    Map<String, Sink<byte[]>> tables = new HashMap<>();
     ObjectTypes.all()
         .forEach(type -> tables.put(type.table(), context -> writer(type.table(), failingTable)));
     var harness =
@@ -54,7 +59,7 @@ class ObjectSinkTest {
             new SinkWriterOperatorFactory<>(new ObjectSink(tables)));
     try {
       harness.open();
-      for (NormalizedEvent event : EVENTS) {
+      for (EncodedEvent event : events) {
         harness.processElement(event, 0);
       }
       harness.prepareSnapshotPreBarrier(1);
@@ -63,13 +68,12 @@ class ObjectSinkTest {
     }
   }
 
-  private SinkWriter<ModelObject> writer(String table, String failingTable) {
-    List<ModelObject> buffered = new ArrayList<>();
+  private SinkWriter<byte[]> writer(String table, String failingTable) {
+    List<ObjectRow> buffered = new ArrayList<>();
     return new SinkWriter<>() {
       @Override
-      public void write(ModelObject object, Context context) {
-        assertThat(ObjectTypes.of(object).table()).isEqualTo(table);
-        buffered.add(object);
+      public void write(byte[] row, Context context) {
+        buffered.add(new ObjectRow(table, row));
       }
 
       @Override

@@ -7,8 +7,11 @@ import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Metric;
+import dev.hookline.provider.NormalizedEvent;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
@@ -27,6 +30,7 @@ class SerializationTest {
   @ValueSource(
       classes = {
         KafkaRecord.class,
+        EncodedEvent.class,
         Contribution.class,
         HourTotals.class,
         PersonHour.class,
@@ -49,8 +53,18 @@ class SerializationTest {
   }
 
   @Test
+  void anEncodedEventRoundTripsWithItsObjects() throws IOException {
+    for (NormalizedEvent event : ObjectSinkTest.EVENTS) {
+      EncodedEvent encoded = new EventEncoder(/* hourlyActivity= */ true).encode(event);
+      assertThat(roundTrip(encoded, EncodedEvent.class))
+          .usingRecursiveComparison()
+          .isEqualTo(encoded);
+    }
+  }
+
+  @Test
   void aRejectWithoutARecordRoundTrips() throws IOException {
-    Reject conflict = Reject.ofConflict(TestEvent.event("a").normalized(), "detail");
+    Reject conflict = Reject.ofConflict(TestEvent.event("a").encoded(), "detail");
     Reject bare =
         new Reject(
             conflict.reason(), "d", conflict.topic(), "id", 1, 2, conflict.metadata(), null, 0);

@@ -5,9 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.JsonBody;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
@@ -122,9 +126,21 @@ public record TestEvent(
         new EventTime(
             eventTime, eventTime, EventTimeSource.PAYLOAD, LATENESS.isLate(eventTime, receivedAt)),
         new Credit(personId, personId.isEmpty() ? "" : "ada", contributions),
-        Payload.of(bytes, contentType),
+        Payload.of(bytes, json(bytes), contentType),
         List.of(11L),
         List.of());
+  }
+
+  public EncodedEvent encoded() {
+    return new EventEncoder(/* hourlyActivity= */ true).encode(normalized());
+  }
+
+  private byte[] json(byte[] bytes) {
+    try {
+      return JsonBody.json(contentType, bytes);
+    } catch (MalformedBodyException e) {
+      throw new IllegalArgumentException(e);
+    }
   }
 
   public KafkaRecord kafkaRecord() {

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.mutants;
 
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.flink.api.common.functions.OpenContext;
@@ -9,7 +9,7 @@ import org.apache.flink.util.Collector;
 
 /** Deduplicates with a set on the heap, which a restart empties. */
 final class DropDuplicatesInMemory
-    extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> {
+    extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent> {
   private static final long serialVersionUID = 1L;
 
   private transient Set<String> seen;
@@ -20,9 +20,8 @@ final class DropDuplicatesInMemory
   }
 
   @Override
-  public void processElement(
-      NormalizedEvent event, Context context, Collector<NormalizedEvent> out) {
-    if (seen.add(event.identity().toString())) {
+  public void processElement(EncodedEvent event, Context context, Collector<EncodedEvent> out) {
+    if (seen.add(event.identity())) {
       out.collect(event);
     }
   }

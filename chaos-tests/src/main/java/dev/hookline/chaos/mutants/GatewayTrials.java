@@ -7,7 +7,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.HistoryLog;
@@ -78,7 +78,7 @@ final class GatewayTrials {
       } finally {
         setups.values().forEach(GatewayTrials::close);
       }
-      List<NormalizedEvent> events = new ArrayList<>();
+      List<EncodedEvent> events = new ArrayList<>();
       try (WebhookLog log =
           new WebhookLog(new KafkaConfig(kafka.bootstrapServers(), KafkaAccess.NONE))) {
         log.read(log.now(), record -> events.add(event(record)), count -> {});
@@ -138,17 +138,17 @@ final class GatewayTrials {
 
   /** Runs the correct job on one gateway's records, and checks the result. */
   private static List<Violation> check(
-      EmbeddedClickHouse clickHouse, List<NormalizedEvent> events, Setup setup) throws Exception {
+      EmbeddedClickHouse clickHouse, List<EncodedEvent> events, Setup setup) throws Exception {
     try (TrialDatabase database = new TrialDatabase(clickHouse);
         JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), database.sink().build(), null)) {
       task.read(
-          events.stream().filter(event -> event.identity().org().equals(setup.org())).toList());
+          events.stream().filter(event -> event.identity().startsWith(setup.org() + ":")).toList());
       task.checkpoint(1);
       return database.check(setup.log().history());
     }
   }
 
-  private static NormalizedEvent event(ConsumerRecord<byte[], byte[]> record) {
+  private static EncodedEvent event(ConsumerRecord<byte[], byte[]> record) {
     Map<String, byte[]> headers = new HashMap<>();
     record.headers().forEach(header -> headers.put(header.key(), header.value()));
     return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()))

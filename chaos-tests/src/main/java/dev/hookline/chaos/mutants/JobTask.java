@@ -3,7 +3,7 @@ package dev.hookline.chaos.mutants;
 import dev.hookline.jobs.dedup.DedupHorizon;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.time.Duration;
 import java.util.List;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
@@ -39,23 +39,21 @@ final class JobTask<C> implements AutoCloseable {
       OperatorSubtaskState writer,
       @Nullable OperatorSubtaskState committer) {}
 
-  private final OneInputStreamOperatorTestHarness<NormalizedEvent, NormalizedEvent> dedup;
-  private final OneInputStreamOperatorTestHarness<NormalizedEvent, CommittableMessage<C>> writer;
+  private final OneInputStreamOperatorTestHarness<EncodedEvent, EncodedEvent> dedup;
+  private final OneInputStreamOperatorTestHarness<EncodedEvent, CommittableMessage<C>> writer;
 
   /** Null for a sink without a committer. */
   private final OneInputStreamOperatorTestHarness<CommittableMessage<C>, CommittableMessage<C>>
       committer;
 
   private JobTask(
-      KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> dropDuplicates,
-      Sink<NormalizedEvent> sink,
+      KeyedProcessFunction<String, EncodedEvent, EncodedEvent> dropDuplicates,
+      Sink<EncodedEvent> sink,
       @Nullable SupportsCommitter<C> commits)
       throws Exception {
     dedup =
         new KeyedOneInputStreamOperatorTestHarness<>(
-            new KeyedProcessOperator<>(dropDuplicates),
-            event -> event.identity().toString(),
-            Types.STRING);
+            new KeyedProcessOperator<>(dropDuplicates), EncodedEvent::identity, Types.STRING);
     writer = new OneInputStreamOperatorTestHarness<>(new SinkWriterOperatorFactory<>(sink));
     committer =
         commits == null
@@ -73,8 +71,8 @@ final class JobTask<C> implements AutoCloseable {
 
   /** Starts a task from a checkpoint, or without state if {@code from} is null. */
   static JobTask<?> start(
-      KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> dropDuplicates,
-      Sink<NormalizedEvent> sink,
+      KeyedProcessFunction<String, EncodedEvent, EncodedEvent> dropDuplicates,
+      Sink<EncodedEvent> sink,
       @Nullable Checkpoint from)
       throws Exception {
     JobTask<?> task =
@@ -107,11 +105,11 @@ final class JobTask<C> implements AutoCloseable {
     operator.open();
   }
 
-  void read(List<NormalizedEvent> events) throws Exception {
-    for (NormalizedEvent event : events) {
+  void read(List<EncodedEvent> events) throws Exception {
+    for (EncodedEvent event : events) {
       dedup.processElement(event, 0);
     }
-    for (NormalizedEvent uniqueEvent : dedup.extractOutputValues()) {
+    for (EncodedEvent uniqueEvent : dedup.extractOutputValues()) {
       writer.processElement(uniqueEvent, 0);
     }
     dedup.getOutput().clear();

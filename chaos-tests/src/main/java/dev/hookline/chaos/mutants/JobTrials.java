@@ -2,7 +2,7 @@ package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.JobTask.Checkpoint;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.OneShotFault;
@@ -60,8 +60,8 @@ final class JobTrials {
   private static void dedupInMemory(TrialDatabase database, Pings pings, boolean mutated)
       throws Exception {
     var dedup = mutated ? new DropDuplicatesInMemory() : JobTask.dropDuplicates();
-    List<NormalizedEvent> events = pings.events(EVENTS);
-    Sink<NormalizedEvent> sink = database.sink().build();
+    List<EncodedEvent> events = pings.events(EVENTS);
+    Sink<EncodedEvent> sink = database.sink().build();
     Checkpoint completed;
     try (JobTask<?> task = JobTask.start(dedup, sink, null)) {
       task.read(events);
@@ -76,7 +76,7 @@ final class JobTrials {
   /** The task fails after a checkpoint and resumes with the records that it had not read before. */
   private static void plainList(TrialDatabase database, Pings pings, boolean mutated)
       throws Exception {
-    Sink<NormalizedEvent> sink =
+    Sink<EncodedEvent> sink =
         mutated
             ? MutantSink.withoutFlush(atLeastOnce(database), BUFFER_SIZE)
             : database.sink().maxBlockRows(BUFFER_SIZE).build();
@@ -94,7 +94,7 @@ final class JobTrials {
   /** ClickHouse stores the block, but the response is lost. */
   private static void blockRebuilt(TrialDatabase database, Pings pings, boolean mutated)
       throws Exception {
-    Sink<NormalizedEvent> sink =
+    Sink<EncodedEvent> sink =
         mutated ? MutantSink.rebuildingBlocks(atLeastOnce(database)) : database.sink().build();
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), sink, null)) {
       task.read(pings.events(EVENTS));
@@ -142,7 +142,7 @@ final class JobTrials {
   }
 
   /** Returns the product's sink without retries. The mutant sinks retry an insert themselves. */
-  private static Sink<NormalizedEvent> atLeastOnce(TrialDatabase database) {
+  private static Sink<EncodedEvent> atLeastOnce(TrialDatabase database) {
     return database
         .sink()
         .deliveryMode(DeliveryMode.AT_LEAST_ONCE)

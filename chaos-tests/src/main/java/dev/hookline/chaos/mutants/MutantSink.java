@@ -1,6 +1,6 @@
 package dev.hookline.chaos.mutants;
 
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,26 +14,26 @@ import org.apache.flink.util.IOUtils;
  *
  * @param bufferSize the list is written at this size; 0 writes it at each checkpoint
  */
-record MutantSink(Sink<NormalizedEvent> delegate, int bufferSize) implements Sink<NormalizedEvent> {
+record MutantSink(Sink<EncodedEvent> delegate, int bufferSize) implements Sink<EncodedEvent> {
 
   private static final int MAX_ATTEMPTS = 3;
 
   /** Events that are in the list at a checkpoint are neither in the state nor in the table. */
-  static MutantSink withoutFlush(Sink<NormalizedEvent> delegate, int bufferSize) {
+  static MutantSink withoutFlush(Sink<EncodedEvent> delegate, int bufferSize) {
     return new MutantSink(delegate, bufferSize);
   }
 
   /** A failed insert is retried with a new block, which has a new token. */
-  static MutantSink rebuildingBlocks(Sink<NormalizedEvent> delegate) {
+  static MutantSink rebuildingBlocks(Sink<EncodedEvent> delegate) {
     return new MutantSink(delegate, 0);
   }
 
   @Override
-  public SinkWriter<NormalizedEvent> createWriter(WriterInitContext context) {
-    List<NormalizedEvent> events = new ArrayList<>();
+  public SinkWriter<EncodedEvent> createWriter(WriterInitContext context) {
+    List<EncodedEvent> events = new ArrayList<>();
     return new SinkWriter<>() {
       @Override
-      public void write(NormalizedEvent event, Context element)
+      public void write(EncodedEvent event, Context element)
           throws IOException, InterruptedException {
         events.add(event);
         if (events.size() == bufferSize) {
@@ -63,9 +63,9 @@ record MutantSink(Sink<NormalizedEvent> delegate, int bufferSize) implements Sin
       }
 
       private void insertAsNewBlock() throws IOException, InterruptedException {
-        SinkWriter<NormalizedEvent> writer = delegate.createWriter(context);
+        SinkWriter<EncodedEvent> writer = delegate.createWriter(context);
         try {
-          for (NormalizedEvent event : events) {
+          for (EncodedEvent event : events) {
             writer.write(event, null);
           }
           writer.flush(false);

@@ -7,8 +7,9 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.provider.Lateness;
-import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.traffic.Attempt;
@@ -51,20 +52,20 @@ final class Pings {
         body.getBytes(UTF_8));
   }
 
-  /** Normalizes a record as the job does. */
-  static NormalizedEvent event(WebhookRecord record, long offset) {
+  /** Normalizes and encodes a record as the job does. */
+  static EncodedEvent event(WebhookRecord record, long offset) {
     return NORMALIZER
         .normalize(record, 0, offset)
         .match(
-            normalized -> normalized.event(),
+            normalized -> new EventEncoder(/* hourlyActivity= */ true).encode(normalized.event()),
             unreadable -> {
               throw new IllegalStateException("unreadable ping: " + unreadable);
             });
   }
 
   /** Generates events, and records each as sent once and accepted. */
-  List<NormalizedEvent> events(int count) {
-    List<NormalizedEvent> events = new ArrayList<>();
+  List<EncodedEvent> events(int count) {
+    List<EncodedEvent> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       OutgoingDelivery delivery = next(ORG, random);
       specs.add(DeliverySpec.of(delivery, DeliverySpec.Expectation.ROW));

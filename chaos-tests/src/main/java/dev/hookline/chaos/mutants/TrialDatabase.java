@@ -8,8 +8,8 @@ import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventRows;
-import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.traffic.SenderHistory;
@@ -59,16 +59,16 @@ final class TrialDatabase implements AutoCloseable {
   }
 
   /** Returns a builder for the product's sink of events. */
-  ClickHouseSinkBuilder<NormalizedEvent> sink() {
-    return ClickHouseSink.<NormalizedEvent>builder()
+  ClickHouseSinkBuilder<EncodedEvent> sink() {
+    return ClickHouseSink.<EncodedEvent>builder()
         .endpoint(proxy.httpUrl())
         .user(EmbeddedClickHouse.WRITER)
         .password(clickHouse.writerPassword())
         .database(name)
         .table(EventRows.TABLE)
         .schema(EventRows.SCHEMA)
-        .rowMapper(EventRows::write)
-        .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
+        .rowMapper(EncodedEvent::write)
+        .partitionedBy(EventRows.PARTITION_BY, EncodedEvent::month)
         .requestTimeout(INSERT_TIMEOUT)
         .retryBudget(RETRY_BUDGET)
         .deliveryMode(DeliveryMode.EXACTLY_ONCE);

@@ -6,11 +6,9 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.reject.StorableTime;
-import dev.hookline.jobs.rows.ColumnLimits;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
-import dev.hookline.provider.NormalizeResult;
-import dev.hookline.provider.NormalizeResult.Unreadable;
-import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.metrics.Counter;
@@ -21,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes and normalizes records, and checks that their rows fit the tables. An invalid record goes
- * to the side output unchanged, and never fails the job. Such a record never reaches the
- * deduplication state, so it can be replayed later.
+ * Decodes and normalizes records, and encodes their rows. An invalid record goes to the side output
+ * unchanged, and never fails the job. Such a record never reaches the deduplication state, so it
+ * can be replayed later.
  */
-public final class DecodeWebhook extends ProcessFunction<KafkaRecord, NormalizedEvent> {
+public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEvent> {
   private static final long serialVersionUID = 1L;
 
   /** Metric: records that became events. */
@@ -37,50 +35,52 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
   private static final Logger LOG = LoggerFactory.getLogger(DecodeWebhook.class);
 
   private final Normalizer normalizer;
+  private final boolean hourlyActivity;
   private final OutputTag<Reject> rejects;
 
-  private transient ColumnLimits limits;
+  private transient EventEncoder encoder;
   private transient Counter decodedTotal;
   private transient Counter rejectedTotal;
 
   /**
    * Creates the operator.
    *
+   * @param hourlyActivity whether events are credited to persons
    * @param rejects the side output for invalid records
    */
-  public DecodeWebhook(Normalizer normalizer, OutputTag<Reject> rejects) {
+  public DecodeWebhook(Normalizer normalizer, boolean hourlyActivity, OutputTag<Reject> rejects) {
     this.normalizer = normalizer;
+    this.hourlyActivity = hourlyActivity;
     this.rejects = rejects;
   }
 
   @Override
   public void open(OpenContext context) {
-    limits = new ColumnLimits();
+    encoder = new EventEncoder(hourlyActivity);
     decodedTotal = getRuntimeContext().getMetricGroup().counter(DECODED_COUNTER);
     rejectedTotal = getRuntimeContext().getMetricGroup().counter(REJECTED_COUNTER);
   }
 
   @Override
   public void processElement(
-      KafkaRecord kafkaRecord, Context context, Collector<NormalizedEvent> out) {
-    NormalizeResult result =
+      KafkaRecord kafkaRecord, Context context, Collector<EncodedEvent> out) {
+    Outcome outcome =
         RecordCodec.decode(kafkaRecord.wire())
             .match(
-                decoded -> normalize(decoded.record(), kafkaRecord),
-                rejected -> new Unreadable(rejected.reason(), rejected.detail()));
-    if (result instanceof Unreadable unreadable) {
+                decoded -> encode(decoded.record(), kafkaRecord),
+                rejected -> new Invalid(rejected.reason(), rejected.detail()));
+    if (outcome instanceof Invalid invalid) {
       rejectedTotal.inc();
-      context.output(
-          rejects, Reject.ofRecord(kafkaRecord, unreadable.reason(), unreadable.detail()));
+      context.output(rejects, Reject.ofRecord(kafkaRecord, invalid.reason(), invalid.detail()));
       return;
     }
     decodedTotal.inc();
-    out.collect(((NormalizeResult.Normalized) result).event().inTopic(kafkaRecord.topicId()));
+    out.collect(((Valid) outcome).event());
   }
 
-  private NormalizeResult normalize(WebhookRecord record, KafkaRecord kafkaRecord) {
+  private Outcome encode(WebhookRecord record, KafkaRecord kafkaRecord) {
     if (!StorableTime.contains(record.receivedAt())) {
-      return new Unreadable(
+      return new Invalid(
           RejectReason.INVALID_HEADER,
           Headers.RECEIVED_AT
               + " must be after 1970 and before 2100; got "
@@ -89,21 +89,25 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
     try {
       return normalizer
           .normalize(record, kafkaRecord.partition(), kafkaRecord.offset())
-          .match(this::validate, unreadable -> unreadable);
+          .match(
+              normalized ->
+                  new Valid(encoder.encode(normalized.event().inTopic(kafkaRecord.topicId()))),
+              unreadable -> new Invalid(unreadable.reason(), unreadable.detail()));
+    } catch (EventEncoder.ColumnLimitException e) {
+      return new Invalid(RejectReason.COLUMN_LIMIT, e.getMessage());
     } catch (RuntimeException | StackOverflowError e) {
       // This is a bug in the normalizer, but one record must not stop the job.
       LOG.warn("the normalizer failed for {} at {}", record.identity(), kafkaRecord.origin(), e);
       // The message may quote the payload, and the analyst can read the detail.
-      return new Unreadable(
+      return new Invalid(
           RejectReason.UNREADABLE_PAYLOAD,
           "the normalizer failed with " + e.getClass().getName() + "; see the job's log");
     }
   }
 
-  private NormalizeResult validate(NormalizeResult.Normalized normalized) {
-    return limits
-        .validate(normalized.event())
-        .<NormalizeResult>map(problem -> new Unreadable(RejectReason.COLUMN_LIMIT, problem))
-        .orElse(normalized);
-  }
+  private sealed interface Outcome {}
+
+  private record Valid(EncodedEvent event) implements Outcome {}
+
+  private record Invalid(RejectReason reason, String detail) implements Outcome {}
 }

@@ -3,6 +3,7 @@ package dev.hookline.jobs.dedup;
 import dev.hookline.jobs.bootstrap.Bootstrappable;
 import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -37,8 +38,7 @@ import org.apache.flink.util.OutputTag;
  * <p>The state TTL starts when the state is written. Duplicates do not extend it, so a sender that
  * repeats an event forever cannot keep its state alive. Expired state is never returned.
  */
-public final class DropDuplicates
-    extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent>
+public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent>
     implements Bootstrappable<String> {
   private static final long serialVersionUID = 1L;
 
@@ -97,7 +97,7 @@ public final class DropDuplicates
   }
 
   @Override
-  public void processElement(NormalizedEvent event, Context context, Collector<NormalizedEvent> out)
+  public void processElement(EncodedEvent event, Context context, Collector<EncodedEvent> out)
       throws Exception {
     NormalizedEvent.Receipt receipt = event.receipt();
     FirstDelivery firstDelivery = firstDeliveries.value();

@@ -1,8 +1,6 @@
 package dev.hookline.jobs.objects;
 
-import dev.hookline.model.ModelObject;
-import dev.hookline.model.ObjectTypes;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,40 +27,40 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
  *
  * @param tables a sink without state or committer for each object table, by the table's name
  */
-public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<NormalizedEvent> {
+public record ObjectSink(Map<String, Sink<byte[]>> tables) implements Sink<EncodedEvent> {
   private static final int MAX_PARALLEL_FLUSHES = 4;
 
   @Override
-  public SinkWriter<NormalizedEvent> createWriter(WriterInitContext context) {
+  public SinkWriter<EncodedEvent> createWriter(WriterInitContext context) {
     return new Writer(tables, context);
   }
 
   @SuppressWarnings("try") // SinkWriter.close() throws Exception
-  private static final class Writer implements SinkWriter<NormalizedEvent> {
-    private final Map<String, Sink<ModelObject>> tables;
+  private static final class Writer implements SinkWriter<EncodedEvent> {
+    private final Map<String, Sink<byte[]>> tables;
     private final WriterInitContext initContext;
-    private final Map<String, SinkWriter<ModelObject>> writers = new HashMap<>();
-    private final Set<SinkWriter<ModelObject>> unflushed = new LinkedHashSet<>();
+    private final Map<String, SinkWriter<byte[]>> writers = new HashMap<>();
+    private final Set<SinkWriter<byte[]>> unflushed = new LinkedHashSet<>();
     private final ExecutorService flushThreads =
         Executors.newFixedThreadPool(
             MAX_PARALLEL_FLUSHES, new ExecutorThreadFactory("objects-flush"));
 
-    Writer(Map<String, Sink<ModelObject>> tables, WriterInitContext initContext) {
+    Writer(Map<String, Sink<byte[]>> tables, WriterInitContext initContext) {
       this.tables = tables;
       this.initContext = initContext;
     }
 
     @Override
-    public void write(NormalizedEvent event, Context context)
+    public void write(EncodedEvent event, Context context)
         throws IOException, InterruptedException {
-      for (ModelObject object : event.objects()) {
-        String table = ObjectTypes.of(object).table();
-        SinkWriter<ModelObject> writer = writers.get(table);
+      for (EncodedEvent.ObjectRow object : event.objects()) {
+        String table = object.table();
+        SinkWriter<byte[]> writer = writers.get(table);
         if (writer == null) {
           writer = tables.get(table).createWriter(new TableContext(initContext, table));
           writers.put(table, writer);
         }
-        writer.write(object, context);
+        writer.write(object.row(), context);
         unflushed.add(writer);
       }
     }
@@ -74,7 +72,7 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
     @Override
     public void flush(boolean endOfInput) throws IOException, InterruptedException {
       List<Future<?>> running = new ArrayList<>();
-      for (SinkWriter<ModelObject> writer : unflushed) {
+      for (SinkWriter<byte[]> writer : unflushed) {
         running.add(
             flushThreads.submit(
                 () -> {

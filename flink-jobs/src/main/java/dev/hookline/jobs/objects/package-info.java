@@ -1,4 +1,4 @@
-/** Carries the objects of events through the job, and writes them. */
+/** Writes the objects of events. */
 @NullMarked
 package dev.hookline.jobs.objects;
 

@@ -10,6 +10,7 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
@@ -96,20 +97,19 @@ public record Reject(
    * @param event the later event
    * @param detail names the hashes of both bodies
    */
-  public static Reject ofConflict(NormalizedEvent event, String detail) {
+  public static Reject ofConflict(EncodedEvent event, String detail) {
     NormalizedEvent.Receipt receipt = event.receipt();
-    byte[] body = event.payload().body();
     WireRecord wire =
         RecordCodec.encode(
             new WebhookRecord(
-                event.identity(),
+                EventIdentity.parse(event.identity()),
                 receipt.hookId(),
                 receipt.deliveryId(),
                 receipt.eventType(),
-                event.payload().contentType(),
+                event.contentType(),
                 receipt.receivedAt(),
                 receipt.contentHash(),
-                body == null ? NO_BODY : body));
+                event.body()));
     return new Reject(
         RejectReason.IDENTITY_CONFLICT,
         detail,
@@ -119,7 +119,7 @@ public record Reject(
         receipt.kafkaOffset(),
         metadataOf(wire),
         wire,
-        event.payload().size());
+        event.bodySize());
   }
 
   /** Returns the position of the original record as {@code topic/partition/offset}. */

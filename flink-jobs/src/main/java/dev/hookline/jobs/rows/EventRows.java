@@ -1,15 +1,13 @@
 package dev.hookline.jobs.rows;
 
-import dev.hookline.contract.JsonBody;
-import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.provider.json.Text;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -55,28 +53,25 @@ public final class EventRows {
           Column.of("payload_size", "UInt64"),
           Column.of("version", "UInt64"));
 
+  /** The block size. It is large, so that a checkpoint makes few parts for ClickHouse to merge. */
+  public static final int MAX_BLOCK_BYTES = 64_000_000;
+
+  /** The size of the columns payload_size and version. Add a new column before the payload. */
+  private static final int BYTES_AFTER_PAYLOAD = 2 * Long.BYTES;
+
   private EventRows() {}
 
   /** Writes the row of an event, in the order of {@link #SCHEMA}. */
   public static void write(NormalizedEvent event, RowWriter row) {
-    write(event, payload(event), /* hourlyOff= */ false, row);
+    write(event, /* hourlyOff= */ false, row);
   }
 
   /** Like {@link #write}, but without the person, because hourly activity is switched off. */
   public static void writeWithoutPerson(NormalizedEvent event, RowWriter row) {
-    write(event, payload(event), /* hourlyOff= */ true, row);
+    write(event, /* hourlyOff= */ true, row);
   }
 
-  /**
-   * Writes the row with NULL as its payload, for validation. Every payload fits its column, and
-   * sanitizing a payload is slow.
-   */
-  static void writeWithoutPayload(NormalizedEvent event, RowWriter row) {
-    write(event, null, /* hourlyOff= */ false, row);
-  }
-
-  private static void write(
-      NormalizedEvent event, byte[] payload, boolean hourlyOff, RowWriter row) {
+  private static void write(NormalizedEvent event, boolean hourlyOff, RowWriter row) {
     NormalizedEvent.Receipt receipt = event.receipt();
     NormalizedEvent.Subject subject = event.subject();
     NormalizedEvent.EventTime time = event.time();
@@ -107,13 +102,13 @@ public final class EventRows {
         .map("contributions", contributions(event))
         .integer("hourly_off", hourlyOff ? 1 : 0)
         .array("import_keys", event.importKeys())
-        .value("payload", payload)
+        .value("payload", event.payload().json())
         .integer("payload_size", event.payload().size())
         .integer("version", version(receipt.receivedAt()));
   }
 
   /** Returns the partition of an event's row: the month of the payload's time, such as 202511. */
-  public static Object partition(NormalizedEvent event) {
+  public static int partition(NormalizedEvent event) {
     return month(event.time().payloadTime());
   }
 
@@ -145,16 +140,9 @@ public final class EventRows {
     return byColumn;
   }
 
-  private static byte[] payload(NormalizedEvent event) {
-    byte[] body = event.payload().body();
-    if (body == null) {
-      return null;
-    }
-    try {
-      return Text.cleanUtf8(JsonBody.json(event.payload().contentType(), body));
-    } catch (MalformedBodyException e) {
-      // The normalizer has already parsed this JSON, so this is a bug.
-      throw new IllegalStateException("no JSON in the body of " + event.identity(), e);
-    }
+  /** Returns the payload of an encoded row, given the payload's size in bytes. */
+  static byte[] payloadOf(byte[] row, int size) {
+    int end = row.length - BYTES_AFTER_PAYLOAD;
+    return Arrays.copyOfRange(row, end - size, end);
   }
 }

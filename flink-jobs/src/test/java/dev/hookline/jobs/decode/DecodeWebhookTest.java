@@ -12,6 +12,7 @@ import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.RejectRows;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.model.ModelObject;
@@ -44,7 +45,7 @@ class DecodeWebhookTest {
   private static final String BROKEN = "{\"broken\":";
 
   private MetricsEnvironment metrics;
-  private OneInputStreamOperatorTestHarness<KafkaRecord, NormalizedEvent> harness;
+  private OneInputStreamOperatorTestHarness<KafkaRecord, EncodedEvent> harness;
 
   @BeforeEach
   void start() throws Exception {
@@ -58,8 +59,8 @@ class DecodeWebhookTest {
 
   @Test
   void decodesARecordAndKeepsItsPartitionAndOffset() throws Exception {
-    NormalizedEvent event = decode(event("a").offset(7).kafkaRecord());
-    assertThat(event.identity().eventId()).isEqualTo("a");
+    EncodedEvent event = decode(event("a").offset(7).kafkaRecord());
+    assertThat(event.identity()).isEqualTo("acme:github:a");
     assertThat(event.receipt().kafkaPartition()).isEqualTo(1);
     assertThat(event.receipt().kafkaOffset()).isEqualTo(7);
     assertThat(metrics.counter(DecodeWebhook.DECODED_COUNTER)).isEqualTo(1);
@@ -216,11 +217,13 @@ class DecodeWebhookTest {
     metrics = new MetricsEnvironment();
     harness =
         new OneInputStreamOperatorTestHarness<>(
-            new ProcessOperator<>(new DecodeWebhook(normalizer, REJECTS)), metrics.environment());
+            new ProcessOperator<>(
+                new DecodeWebhook(normalizer, /* hourlyActivity= */ true, REJECTS)),
+            metrics.environment());
     harness.open();
   }
 
-  private NormalizedEvent decode(KafkaRecord kafkaRecord) throws Exception {
+  private EncodedEvent decode(KafkaRecord kafkaRecord) throws Exception {
     harness.processElement(new StreamRecord<>(kafkaRecord));
     return harness.extractOutputValues().get(0);
   }

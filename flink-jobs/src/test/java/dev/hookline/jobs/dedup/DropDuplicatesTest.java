@@ -9,7 +9,7 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -32,7 +32,7 @@ class DropDuplicatesTest {
       new DedupHorizon(Duration.ofDays(7), Duration.ofDays(15));
   private static final long DAY = Duration.ofDays(1).toMillis();
 
-  private KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent> harness;
+  private KeyedOneInputStreamOperatorTestHarness<String, EncodedEvent, EncodedEvent> harness;
 
   private MetricsEnvironment metrics;
 
@@ -53,7 +53,8 @@ class DropDuplicatesTest {
     TestEvent first = event("a").received(TIME.plusSeconds(9));
     send(first, first.received(TIME).offset(1), event("b").offset(2), first.offset(3));
     assertThat(harness.extractOutputValues())
-        .containsExactly(first.normalized(), event("b").offset(2).normalized());
+        .usingRecursiveFieldByFieldElementComparator()
+        .containsExactly(first.encoded(), event("b").offset(2).encoded());
     assertThat(rejects()).isEmpty();
     assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(2);
   }
@@ -63,7 +64,9 @@ class DropDuplicatesTest {
     TestEvent first = event("a");
     TestEvent other = event("a").body("{\"other\":1}").offset(7);
     send(first, other, first.offset(8));
-    assertThat(harness.extractOutputValues()).containsExactly(first.normalized());
+    assertThat(harness.extractOutputValues())
+        .usingRecursiveFieldByFieldElementComparator()
+        .containsExactly(first.encoded());
     assertThat(counter(DropDuplicates.CONFLICT_COUNTER)).isEqualTo(1);
     assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(1);
     Reject reject = rejects().get(0);
@@ -72,8 +75,7 @@ class DropDuplicatesTest {
     assertThat(reject.wire().value()).isEqualTo(other.kafkaRecord().wire().value());
     assertThat(reject.wire().key()).isEqualTo(other.kafkaRecord().wire().key());
     assertThat(RecordCodec.decode(reject.wire()).<Boolean>match(d -> true, r -> false)).isTrue();
-    assertThat(reject.detail())
-        .contains(first.normalized().receipt().contentHash().substring(0, 16));
+    assertThat(reject.detail()).contains(first.encoded().receipt().contentHash().substring(0, 16));
   }
 
   @Test
@@ -89,7 +91,9 @@ class DropDuplicatesTest {
   @Test
   void aDifferentBodyFromAnotherHookIsADuplicate() throws Exception {
     send(event("a"), event("a").hook("other").form("payload=%7B%7D"));
-    assertThat(harness.extractOutputValues()).containsExactly(event("a").normalized());
+    assertThat(harness.extractOutputValues())
+        .usingRecursiveFieldByFieldElementComparator()
+        .containsExactly(event("a").encoded());
     assertThat(rejects()).isEmpty();
     assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(1);
   }
@@ -112,7 +116,9 @@ class DropDuplicatesTest {
     harness.setStateTtlProcessingTime(15 * DAY + 1);
     TestEvent other = event("a").body("{\"other\":1}");
     send(other, other.offset(1));
-    assertThat(harness.extractOutputValues()).contains(other.normalized());
+    assertThat(harness.extractOutputValues())
+        .usingRecursiveFieldByFieldElementComparator()
+        .contains(other.encoded());
     assertThat(rejects()).isEmpty();
     assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(1);
   }
@@ -136,7 +142,7 @@ class DropDuplicatesTest {
 
   private void send(TestEvent... events) throws Exception {
     for (TestEvent event : events) {
-      harness.processElement(new StreamRecord<>(event.normalized()));
+      harness.processElement(new StreamRecord<>(event.encoded()));
     }
   }
 
@@ -149,12 +155,12 @@ class DropDuplicatesTest {
     return metrics.counter(name);
   }
 
-  private KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent>
-      newHarness() throws Exception {
+  private KeyedOneInputStreamOperatorTestHarness<String, EncodedEvent, EncodedEvent> newHarness()
+      throws Exception {
     metrics = new MetricsEnvironment();
     return new KeyedOneInputStreamOperatorTestHarness<>(
         new KeyedProcessOperator<>(new DropDuplicates(HORIZON, REJECTS)),
-        event -> event.identity().toString(),
+        EncodedEvent::identity,
         Types.STRING,
         metrics.environment());
   }

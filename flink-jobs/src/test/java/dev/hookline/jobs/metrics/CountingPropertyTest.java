@@ -7,9 +7,9 @@ import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.dedup.DedupHorizon;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.provider.Lateness;
 import dev.hookline.provider.Metric;
-import dev.hookline.provider.NormalizedEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -116,19 +116,19 @@ class CountingPropertyTest {
 
   private static void feed(
       List<TestEvent> arrivals,
-      KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent> dedup,
+      KeyedOneInputStreamOperatorTestHarness<String, EncodedEvent, EncodedEvent> dedup,
       KeyedOneInputStreamOperatorTestHarness<
               Tuple3<String, String, String>, Contribution, PersonHour>
           hours)
       throws Exception {
     int before = dedup.extractOutputValues().size();
     for (TestEvent event : arrivals) {
-      dedup.processElement(new StreamRecord<>(event.normalized()));
+      dedup.processElement(new StreamRecord<>(event.encoded()));
     }
-    List<NormalizedEvent> deduplicated = dedup.extractOutputValues();
-    for (NormalizedEvent event : deduplicated.subList(before, deduplicated.size())) {
-      if (Contribution.isWindowed(event)) {
-        hours.processElement(new StreamRecord<>(Contribution.of(event)));
+    List<EncodedEvent> deduplicated = dedup.extractOutputValues();
+    for (EncodedEvent event : deduplicated.subList(before, deduplicated.size())) {
+      if (event.contribution() != null) {
+        hours.processElement(new StreamRecord<>(event.contribution()));
       }
     }
   }
@@ -142,13 +142,13 @@ class CountingPropertyTest {
     }
   }
 
-  private static KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent>
-      dedup(OperatorSubtaskState state) throws Exception {
+  private static KeyedOneInputStreamOperatorTestHarness<String, EncodedEvent, EncodedEvent> dedup(
+      OperatorSubtaskState state) throws Exception {
     DedupHorizon horizon = new DedupHorizon(Duration.ofDays(7), Duration.ofDays(15));
     var harness =
         new KeyedOneInputStreamOperatorTestHarness<>(
             new KeyedProcessOperator<>(new DropDuplicates(horizon, REJECTS)),
-            event -> event.identity().toString(),
+            EncodedEvent::identity,
             Types.STRING);
     if (state != null) {
       harness.initializeState(state);

@@ -90,6 +90,24 @@ class RowsTest {
   }
 
   @Test
+  void anEncodedEventKeepsTheBodyAsReceivedAndHoldsCleanJsonOnlyOnce() {
+    TestEvent json = event("a").body("{\"a\":\"" + "ä".repeat(100_000) + "\"}");
+    for (TestEvent event : List.of(json, json.body("{\"\0\":1}"), json.form("payload=%7B%7D"))) {
+      assertThat(event.encoded().body()).isEqualTo(event.body().getBytes(UTF_8));
+    }
+    assertThat(json.encoded().differingBody()).isNull();
+  }
+
+  @Test
+  void withoutHourlyActivityAnEncodedEventHasNoPerson() {
+    TestEvent event = event("a").person("person-4711");
+    EncodedEvent encoded = new EventEncoder(/* hourlyActivity= */ false).encode(event.normalized());
+    assertThat(encoded.contribution()).isNull();
+    assertThat(new String(encoded.row(), UTF_8)).doesNotContain("person-4711");
+    assertThat(new String(event.encoded().row(), UTF_8)).contains("person-4711");
+  }
+
+  @Test
   void anHourFillsEveryColumnAndCountsItsEventsInTheVersion() {
     HourTotals totals =
         HourTotals.NONE.plus(Map.of(Metric.REVIEWS, 1L)).plus(Map.of(Metric.REVIEW_LATENCY_MS, 9L));
@@ -125,7 +143,7 @@ class RowsTest {
   @Test
   void anOversizedConflictHasASizeButNoPayload() {
     TestEvent large = event("a").body("x".repeat(Payload.MAX_STORED_BYTES + 1));
-    Map<String, Object> row = reject(Reject.ofConflict(large.normalized(), "d"));
+    Map<String, Object> row = reject(Reject.ofConflict(large.encoded(), "d"));
     assertThat(row)
         .containsEntry("payload", null)
         .containsEntry("payload_size", (long) Payload.MAX_STORED_BYTES + 1);
@@ -140,7 +158,7 @@ class RowsTest {
             event.subject(),
             event.time(),
             event.credit(),
-            Payload.of(body, ContentType.JSON),
+            Payload.of(body, body, ContentType.JSON),
             List.of(),
             List.of());
     Map<String, Object> row = written(EventRows.SCHEMA, out -> EventRows.write(with, out));

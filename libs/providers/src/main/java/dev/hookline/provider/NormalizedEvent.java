@@ -3,6 +3,7 @@ package dev.hookline.provider;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.json.Text;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -12,8 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A row of {@code normalized_events}, derived only from its Kafka record. Flink serializes it field
- * by field. It must not be modified, because it is passed on without copying.
+ * A row of {@code normalized_events}, derived only from its Kafka record. It must not be modified,
+ * because it is passed on without copying.
  *
  * @param identity columns org, source and event_id
  * @param importKeys column import_keys: each {@link EventKey#number}
@@ -109,18 +110,26 @@ public record NormalizedEvent(
   }
 
   /**
-   * The raw body: columns payload and payload_size. The array is shared, not copied.
+   * The body: columns payload and payload_size. The arrays are shared, not copied.
    *
    * @param body the bytes as received; null if there are more than {@link #MAX_STORED_BYTES}
+   * @param json column payload: the body's JSON as clean UTF-8; null if the body is null. It is
+   *     usually the same array as the body
    * @param size the size of the received body, in bytes
    */
-  public record Payload(byte[] body, ContentType contentType, long size) {
+  public record Payload(byte[] body, byte[] json, ContentType contentType, long size) {
     /** The maximum size of a stored body: 1 MiB. */
     public static final int MAX_STORED_BYTES = 1024 * 1024;
 
-    /** Creates a payload. Drops the body if it is too large to store. */
-    public static Payload of(byte[] body, ContentType contentType) {
-      return new Payload(body.length <= MAX_STORED_BYTES ? body : null, contentType, body.length);
+    /**
+     * Creates a payload. Drops the body if it is too large to store.
+     *
+     * @param json the body itself, or the decoded field {@code payload} of a form
+     */
+    public static Payload of(byte[] body, byte[] json, ContentType contentType) {
+      return body.length <= MAX_STORED_BYTES
+          ? new Payload(body, Text.cleanUtf8(json), contentType, body.length)
+          : new Payload(null, null, contentType, body.length);
     }
 
     @Override

@@ -42,9 +42,12 @@ public final class WebhookNormalizer implements Normalizer {
     }
     Provider provider = found.get();
     String eventType = record.eventType();
+    Payload payload;
     Fields fields;
     try {
-      fields = readFields(record, provider.requiredFields(eventType));
+      byte[] json = JsonBody.json(record.contentType(), record.body());
+      payload = Payload.of(record.body(), json, record.contentType());
+      fields = readFields(json, payload.json(), provider.requiredFields(eventType));
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
@@ -65,7 +68,7 @@ public final class WebhookNormalizer implements Normalizer {
             extracted.subject(),
             time,
             time.source() == EventTimeSource.PAYLOAD ? extracted.credit() : Credit.NOTHING,
-            Payload.of(record.body(), record.contentType()),
+            payload,
             provider.importKeys(eventType, fields).stream().map(EventKey::number).toList(),
             EventObjects.of(provider, parsed, extracted.credit())));
   }
@@ -85,13 +88,15 @@ public final class WebhookNormalizer implements Normalizer {
    * Reads the fields from the payload as it will be stored, so that a rebuild makes the same
    * objects. The parser accepts some invalid UTF-8, such as overlong forms, which is stored as
    * U+FFFD.
+   *
+   * @param stored null if the payload is too large to store
    */
-  private static Fields readFields(WebhookRecord record, PathTree paths)
+  private static Fields readFields(byte[] json, byte[] stored, PathTree paths)
       throws MalformedBodyException {
-    byte[] json = JsonBody.json(record.contentType(), record.body());
     Fields fields = FieldReader.read(ContentType.JSON, json, paths);
-    byte[] stored = record.body().length > Payload.MAX_STORED_BYTES ? json : Text.cleanUtf8(json);
-    return Arrays.equals(stored, json) ? fields : FieldReader.read(ContentType.JSON, stored, paths);
+    return stored == null || Arrays.equals(stored, json)
+        ? fields
+        : FieldReader.read(ContentType.JSON, stored, paths);
   }
 
   /**

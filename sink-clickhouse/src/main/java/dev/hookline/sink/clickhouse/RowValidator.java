@@ -2,8 +2,10 @@ package dev.hookline.sink.clickhouse;
 
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
+import dev.hookline.sink.clickhouse.internal.row.RowBuffer;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import java.io.Serializable;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +40,28 @@ public final class RowValidator<T> implements Serializable {
    * @throws InvalidRowException if a column cannot hold its value, or the row is too large
    */
   public void validate(T value) {
+    validRow(value);
+  }
+
+  /**
+   * Validates a value and returns its row, for {@link RowWriter#encodedRow}. The sink then need not
+   * encode the value again.
+   *
+   * @throws InvalidRowException as {@link #validate}
+   */
+  public byte[] encode(T value) {
+    RowBuffer row = validRow(value);
+    return Arrays.copyOf(row.array(), row.size());
+  }
+
+  private RowBuffer validRow(T value) {
     if (encoder == null) {
       encoder = new RowEncoder<>(schema, mapper);
     }
-    int bytes = encoder.encode(value).size();
-    if (bytes > maxRowBytes) {
-      throw new InvalidRowException(bytes, maxRowBytes, value);
+    RowBuffer row = encoder.encode(value);
+    if (row.size() > maxRowBytes) {
+      throw new InvalidRowException(row.size(), maxRowBytes, value);
     }
+    return row;
   }
 }

@@ -70,4 +70,14 @@ public interface RowWriter {
    * Java enum by its name; null. The elements of lists and maps follow the same rule.
    */
   RowWriter value(String column, Object value);
+
+  /**
+   * Sets all columns at once. The bytes are not validated again, so they must come from {@link
+   * RowValidator#encode} with the same schema. Do not keep them in state: a schema can change.
+   *
+   * @throws IllegalStateException if a column is already set
+   */
+  default void encodedRow(byte[] row) {
+    throw new UnsupportedOperationException("only the sink's own writer accepts encoded rows");
+  }
 }

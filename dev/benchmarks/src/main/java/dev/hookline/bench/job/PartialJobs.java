@@ -11,7 +11,8 @@ import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
 import dev.hookline.jobs.bootstrap.StoredState;
-import dev.hookline.jobs.objects.ObjectTypeInfo;
+import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Actor;
@@ -23,6 +24,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.functions.RichMapFunction;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 
@@ -42,8 +45,7 @@ public final class PartialJobs {
       case UNPARSED ->
           env.fromSource(
                   WebhookSource.of(config.kafka()), WatermarkStrategy.noWatermarks(), "source")
-              .map(PartialJobs::unparsed)
-              .returns(ObjectTypeInfo.event())
+              .map(new Unparsed())
               .sinkTo(WebhookSinks.of(config).events())
               .uid("sink");
       case WITHOUT_CLICKHOUSE ->
@@ -65,6 +67,23 @@ public final class PartialJobs {
     env.execute(args[0]);
   }
 
+  /** Encodes a row from a record's headers and body, without parsing the body. */
+  private static final class Unparsed extends RichMapFunction<KafkaRecord, EncodedEvent> {
+    private static final long serialVersionUID = 1L;
+
+    private transient EventEncoder encoder;
+
+    @Override
+    public void open(OpenContext context) {
+      encoder = new EventEncoder(/* hourlyActivity= */ true);
+    }
+
+    @Override
+    public EncodedEvent map(KafkaRecord record) {
+      return encoder.encode(unparsed(record));
+    }
+  }
+
   private static NormalizedEvent unparsed(KafkaRecord record) {
     UnaryOperator<String> header = name -> new String(record.wire().headers().get(name), UTF_8);
     var receipt =
@@ -83,7 +102,7 @@ public final class PartialJobs {
         new NormalizedEvent.EventTime(
             receipt.receivedAt(), receipt.receivedAt(), EventTimeSource.PAYLOAD, false),
         NormalizedEvent.Credit.NOTHING,
-        NormalizedEvent.Payload.of(record.wire().value(), ContentType.JSON),
+        NormalizedEvent.Payload.of(record.wire().value(), record.wire().value(), ContentType.JSON),
         List.of(),
         List.of());
   }

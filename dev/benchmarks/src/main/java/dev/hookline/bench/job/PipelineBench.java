@@ -48,11 +48,14 @@ public final class PipelineBench extends Benchmark {
   private static final int BODY_BYTES = 8_500;
   private static final int SECONDS_AFTER_FAILOVER = 30;
 
+  /** After 150,000 events, the JIT compiler still takes a third of the TaskManager's CPU. */
+  private static final double WARM_UP_SHARE = 0.6;
+
   @Option(
       names = "--events",
       paramLabel = "N",
-      description = "Size of the backlog. Its first half warms up the JVM.")
-  private int events = 300_000;
+      description = "Size of the backlog. Its first 60 %% warm up the JVM.")
+  private int events = 600_000;
 
   private ServerGroup stack;
   private Deliveries deliveries;
@@ -117,12 +120,12 @@ public final class PipelineBench extends Benchmark {
     report.atLeast("rebuild / (b)", result.eventsPerSecond() / jobEventsPerSecond, 0.5);
   }
 
-  /** Returns the events per second between 50 % and 90 % of the backlog. */
+  /** Returns the events per second between the warm-up and 90 % of the backlog. */
   private double drain(String variant, FlinkCluster flink) {
     progress(variant);
     List<ManagedService> processes = new ArrayList<>(stack.services());
     processes.addAll(flink.taskManagers());
-    CountSample half = await(flink, sample -> sample.count() >= events / 2);
+    CountSample warm = await(flink, sample -> sample.count() >= events * WARM_UP_SHARE);
     CpuTimes cpu = CpuTimes.of(processes);
     // The source commits its last offsets some 10 s late, so the last tenth is not measured.
     CountSample end = await(flink, sample -> sample.count() >= events * 0.9);
@@ -130,18 +133,18 @@ public final class PipelineBench extends Benchmark {
       throw HooklineException.error(
           "the backlog was too short for this machine; use more --events");
     }
-    report.add(variant + ", events/s", end.perSecondSince(half));
-    cpu.reportPerEvent(variant, end.count() - half.count(), report);
-    progress(Math.round(end.perSecondSince(half)) + " events/s");
-    return end.perSecondSince(half);
+    report.add(variant + ", events/s", end.perSecondSince(warm));
+    cpu.reportPerEvent(variant, end.count() - warm.count(), report);
+    progress(Math.round(end.perSecondSince(warm)) + " events/s");
+    return end.perSecondSince(warm);
   }
 
   /** Measures the worst failover: all of Flink is killed, so no JVM has compiled code. */
   private void failover(FlinkCluster flink) {
     await(flink, sample -> sample.count() == events);
     flink.kill();
-    append(events / 2);
-    long totalEvents = events + events / 2L;
+    append(events / 4);
+    long totalEvents = events + events / 4L;
     progress("(b) after a failover");
     long restarted = System.nanoTime();
     flink.restart();
@@ -152,7 +155,7 @@ public final class PipelineBench extends Benchmark {
         await(
             flink,
             sample ->
-                sample.count() >= totalEvents - events / 15
+                sample.count() >= totalEvents - events / 30
                     || sample.secondsSince(start) >= SECONDS_AFTER_FAILOVER);
     report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
     await(flink, sample -> sample.count() == totalEvents);

@@ -45,7 +45,7 @@ final class FlinkWorkload implements Workload {
   @Override
   public void start() throws Exception {
     Configuration settings = new Configuration();
-    settings.set(PipelineOptions.GENERIC_TYPES, false);
+    // The source is chained to the sink, so no event is serialized or copied.
     settings.set(PipelineOptions.OBJECT_REUSE, true);
     settings.set(RestOptions.BIND_PORT, "0");
     settings.set(RestartStrategyOptions.RESTART_STRATEGY, "none");

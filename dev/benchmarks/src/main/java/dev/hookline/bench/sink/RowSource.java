@@ -1,10 +1,10 @@
 package dev.hookline.bench.sink;
 
 import dev.hookline.bench.rows.ExampleRows;
-import dev.hookline.jobs.objects.ObjectTypeInfo;
 import dev.hookline.provider.NormalizedEvent;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.SourceReaderContext;
 import org.apache.flink.api.connector.source.util.ratelimit.RateLimiterStrategy;
 import org.apache.flink.connector.datagen.source.DataGeneratorSource;
@@ -31,7 +31,7 @@ final class RowSource implements GeneratorFunction<Long, NormalizedEvent> {
             rowsPerSecond == 0
                 ? RateLimiterStrategy.noOp()
                 : RateLimiterStrategy.perSecond((double) rowsPerSecond),
-            ObjectTypeInfo.event()),
+            TypeInformation.of(NormalizedEvent.class)),
         WatermarkStrategy.noWatermarks(),
         "rows");
   }

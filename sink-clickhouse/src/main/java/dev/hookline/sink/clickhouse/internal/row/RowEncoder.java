@@ -91,6 +91,15 @@ public final class RowEncoder<T> {
   /** The row that the mapper fills. */
   private final class Writer implements RowWriter {
     @Override
+    public void encodedRow(byte[] row) {
+      if (nextColumn != 0) {
+        throw new IllegalStateException("the row mapper set a column before an encoded row");
+      }
+      buffer.write(row, 0, row.length);
+      nextColumn = codecs.length;
+    }
+
+    @Override
     public RowWriter string(String column, String value) {
       return value(column, value);
     }

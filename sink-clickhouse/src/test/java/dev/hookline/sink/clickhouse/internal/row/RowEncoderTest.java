@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.InvalidRowException;
+import dev.hookline.sink.clickhouse.RowValidator;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -39,6 +40,22 @@ class RowEncoderTest {
         type, new BigInteger(min).subtract(BigInteger.ONE), "out of range " + min + " to " + max);
     assertRejected(
         type, new BigInteger(max).add(BigInteger.ONE), "out of range " + min + " to " + max);
+  }
+
+  @Test
+  void anEncodedRowSetsAllColumnsAndNoOtherMayBeSet() {
+    TableSchema schema = TableSchema.of(Column.of("size", "UInt8"), Column.of("name", "String"));
+    byte[] encoded =
+        RowValidator.<String>of(
+                schema, (name, row) -> row.integer("size", 7).string("name", name), 1000)
+            .encode("ab");
+
+    RowBuffer copy =
+        new RowEncoder<byte[]>(schema, (bytes, row) -> row.encodedRow(bytes)).encode(encoded);
+    assertThat(Arrays.copyOf(copy.array(), copy.size())).containsExactly(7, 2, 'a', 'b');
+    RowEncoder<byte[]> mixed =
+        new RowEncoder<>(schema, (bytes, row) -> row.integer("size", 7).encodedRow(bytes));
+    assertThatThrownBy(() -> mixed.encode(encoded)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test

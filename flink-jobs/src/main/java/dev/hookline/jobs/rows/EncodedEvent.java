@@ -1,0 +1,49 @@
+package dev.hookline.jobs.rows;
+
+import dev.hookline.contract.ContentType;
+import dev.hookline.jobs.metrics.Contribution;
+import dev.hookline.provider.NormalizedEvent.Payload;
+import dev.hookline.provider.NormalizedEvent.Receipt;
+import dev.hookline.sink.clickhouse.RowWriter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event's validated rows in RowBinary, and the values that the later operators need. It is never
+ * kept in state. It must not be modified, because object reuse is enabled.
+ *
+ * @param identity the deduplication key: {@code org:source:eventId}
+ * @param month the partition of the row, such as 202511
+ * @param row the row of {@code normalized_events}
+ * @param contribution null if the hourly windows do not count the event
+ * @param differingBody the body as received if the row's payload has other bytes, as for a form;
+ *     otherwise null
+ * @param bodySize the size of the body as received, in bytes
+ */
+public record EncodedEvent(
+    String identity,
+    Receipt receipt,
+    int month,
+    byte[] row,
+    List<ObjectRow> objects,
+    @Nullable Contribution contribution,
+    ContentType contentType,
+    byte @Nullable [] differingBody,
+    long bodySize) {
+
+  /** A row of an object table. */
+  public record ObjectRow(String table, byte[] row) {}
+
+  /** Passes the row of {@code normalized_events} to its sink. */
+  public void write(RowWriter writer) {
+    writer.encodedRow(row);
+  }
+
+  /** Returns the body as received; no bytes if it is too large to store. */
+  public byte[] body() {
+    if (bodySize > Payload.MAX_STORED_BYTES) {
+      return new byte[0];
+    }
+    return differingBody != null ? differingBody : EventRows.payloadOf(row, (int) bodySize);
+  }
+}
