@@ -99,7 +99,7 @@ public record DeliveryFacts(
     flatten(servicesByRepository).forEach(service -> FurtherTags.exclude(service, corrected));
     Map<String, List<Rollouts>> rolloutsByRepository = new TreeMap<>();
     servicesByRepository.forEach(
-        (key, list) -> rolloutsByRepository.put(key, list.stream().map(Rollouts::new).toList()));
+        (key, list) -> rolloutsByRepository.put(key, memo.rolloutsOf(key, list)));
 
     List<Rollouts> allRollouts = flatten(rolloutsByRepository);
     Corrections corrections = new Corrections(catalog.corrections(), corrected, allRollouts);
@@ -118,7 +118,7 @@ public record DeliveryFacts(
           LiveStates states = new LiveStates(reverts);
           ServiceLinks serviceLinks = new ServiceLinks(services.hasManifests(key));
           for (Rollouts rollouts : rolloutsByRepository.getOrDefault(key, List.of())) {
-            Map<Change, DeploymentLink> links = DeploymentLink.claim(rollouts);
+            Map<Change, DeploymentLink> links = rollouts.links();
             Outcomes outcomes =
                 new Outcomes(rollouts, links, reverts, hotfixes, blame, corrections, window);
             new DeploymentRows(org, people, rollouts, outcomes, corrections).addTo(rows);

@@ -3,22 +3,28 @@ package dev.hookline.facts;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.change.Revert;
+import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.Service;
 import dev.hookline.facts.failure.Hotfixes;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.people.People;
 import dev.hookline.model.Push;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Keeps the changes of a scope's repositories from one computation of {@link DeliveryFacts} to the
- * next. A memo never changes the rows: it compares all inputs of a value before it reuses the
- * value. That is fast if unchanged objects keep their identity and order. It is not thread-safe.
+ * Keeps the changes and rollouts of a scope's repositories from one computation of {@link
+ * DeliveryFacts} to the next. A memo never changes the rows: it compares all inputs of a value
+ * before it reuses the value. That is fast if unchanged objects keep their identity and order. It
+ * is not thread-safe.
  */
 public final class DeliveryMemo {
 
@@ -30,7 +36,12 @@ public final class DeliveryMemo {
 
   /** What was derived from one repository, and the inputs besides the repository's objects. */
   private record Entry(
-      Catalog catalog, Set<Pusher> bots, Changes changes, List<Revert> reverts, Hotfixes hotfixes) {
+      Catalog catalog,
+      Set<Pusher> bots,
+      Changes changes,
+      List<Revert> reverts,
+      Hotfixes hotfixes,
+      List<Rollouts> rollouts) {
 
     RepositoryObjects objects() {
       return changes.history().repository();
@@ -69,6 +80,22 @@ public final class DeliveryMemo {
     return entries.get(key).hotfixes();
   }
 
+  /** Returns the rollouts of each service of a repository of the last update. */
+  List<Rollouts> rolloutsOf(String key, List<Service> services) {
+    List<Rollouts> current = entries.get(key).rollouts();
+    Queue<Rollouts> previous = new ArrayDeque<>(current);
+    current.clear();
+    for (Service service : services) {
+      if (!previous.isEmpty() && previous.element().reuseFor(service)) {
+        current.add(previous.remove());
+      } else {
+        previous.poll();
+        current.add(new Rollouts(service));
+      }
+    }
+    return current;
+  }
+
   private boolean isCurrent(
       String key, RepositoryObjects objects, Catalog catalog, Set<Pusher> bots) {
     Entry entry = entries.get(key);
@@ -83,7 +110,12 @@ public final class DeliveryMemo {
         History.of(objects, push -> push.pusherIsBot() || bots.contains(Pusher.of(push)), catalog);
     Changes changes = new Changes(history);
     return new Entry(
-        catalog, bots, changes, Revert.allOf(changes), new Hotfixes(changes, catalog.hotfixes()));
+        catalog,
+        bots,
+        changes,
+        Revert.allOf(changes),
+        new Hotfixes(changes, catalog.hotfixes()),
+        new ArrayList<>());
   }
 
   private static Set<Pusher> botsAmongPushers(RepositoryObjects objects, People people) {

@@ -45,19 +45,18 @@ final class DeploymentRows {
 
   void addTo(Consumer<Fact> rows) {
     for (Rollouts.Success success : rollouts.successes()) {
-      rows.accept(row(success.deployment(), success.rollout()));
+      rows.accept(row(success.deployment(), success.key(), success.rollout()));
     }
     for (Deployment deployment : rollouts.service().deployments()) {
       if (!deployment.isLive()) {
-        rows.accept(row(deployment, /* rollout= */ null));
+        rows.accept(row(deployment, rollouts.service().keyOf(deployment), /* rollout= */ null));
       }
     }
   }
 
-  private DeploymentFact row(Deployment deployment, @Nullable Rollout rollout) {
+  private DeploymentFact row(Deployment deployment, String key, @Nullable Rollout rollout) {
     RepositoryObjects repository = rollouts.service().changes().history().repository();
     String whyNot = whyNot(deployment, rollout);
-    String key = rollouts.service().keyOf(deployment);
     return new DeploymentFact(
         org,
         new RepositoryRef(deployment.source(), repository.id(), repository.name()),

@@ -100,7 +100,7 @@ final class LiveStates {
       }
       DeploymentLink link = deployed.links().get(change);
       if (link != null) {
-        keys.add(service.keyOf(link.deployment()));
+        keys.add(link.key());
         failed |= !link.isOld() && deployed.outcomes().of(link.rollout()).failure() != null;
         if (deployed.isLive().test(change) && !deployed.reverted().contains(change)) {
           live.add(service.name());

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.facts.TestObjects.Delivery;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.people.People;
+import dev.hookline.facts.row.Fact;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import java.io.IOException;
@@ -295,7 +297,7 @@ final class Story {
     objects.addAll(others);
   }
 
-  /** Computes the rows, and checks that the reverse order gives the same. */
+  /** Computes the rows, and checks that the reverse order and a used memo give the same. */
   CaseRows rows(String yaml) {
     Catalog catalog = TestCatalogs.parse(yaml);
     List<ModelObject> all = new ArrayList<>(TestObjects.of(deliveries));
@@ -304,8 +306,25 @@ final class Story {
     CaseRows rows =
         new CaseRows(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all());
     Collections.reverse(all);
+    assertThat(rowsWithUsedMemo(catalog, people, all))
+        .containsExactlyInAnyOrderElementsOf(rows.facts());
     assertThat(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all())
         .isEqualTo(rows.facts());
+    return rows;
+  }
+
+  /** The memo has seen the history without its people, and without every second status. */
+  private static List<Fact> rowsWithUsedMemo(
+      Catalog catalog, People people, List<ModelObject> all) {
+    List<ModelObject> earlier =
+        all.stream()
+            .filter(object -> !(object instanceof DeploymentStatus status && status.id() % 2 == 0))
+            .toList();
+    People nobody = People.of(Catalog.DEFAULT, List.of(), List.of());
+    DeliveryMemo memo = new DeliveryMemo();
+    DeliveryFacts.compute(TestObjects.ORG, catalog, nobody, earlier, memo, row -> {});
+    List<Fact> rows = new ArrayList<>();
+    DeliveryFacts.compute(TestObjects.ORG, catalog, people, all, memo, rows::add);
     return rows;
   }
 

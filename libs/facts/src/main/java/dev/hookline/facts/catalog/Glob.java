@@ -56,6 +56,9 @@ public record Glob(String text, List<String> literals, boolean isWord) {
     if (literals.size() == 1) {
       return lowerCase.equals(first);
     }
+    if (!lowerCase.startsWith(first)) {
+      return false;
+    }
     int position = first.length();
     for (String literal : literals.subList(1, literals.size() - 1)) {
       int found = lowerCase.indexOf(literal, position);
@@ -65,9 +68,7 @@ public record Glob(String text, List<String> literals, boolean isWord) {
       position = found + literal.length();
     }
     String last = literals.get(literals.size() - 1);
-    return lowerCase.startsWith(first)
-        && lowerCase.endsWith(last)
-        && position + last.length() <= lowerCase.length();
+    return lowerCase.endsWith(last) && position + last.length() <= lowerCase.length();
   }
 
   /** Returns the longest text that each matching name has, in lower case; it may be empty. */

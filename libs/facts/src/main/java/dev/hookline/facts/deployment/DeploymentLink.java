@@ -14,12 +14,18 @@ import java.util.function.IntConsumer;
 /**
  * The first deployment of a service that contains a change.
  *
+ * @param key the {@link Service#keyOf key} of the deployment
  * @param linkMethod "commit" if the deployment certainly contains the change; "time" if that rests
  *     on a guess, even if a later deployment certainly contains the change
  * @param isOld whether an unreported deployment probably brought the change earlier
  */
 public record DeploymentLink(
-    String service, Deployment deployment, Rollout rollout, String linkMethod, boolean isOld) {
+    String service,
+    Deployment deployment,
+    String key,
+    Rollout rollout,
+    String linkMethod,
+    boolean isOld) {
 
   /** The first known deployment may bring changes of this age, however often a team deploys. */
   private static final Duration MIN_USUAL_GAP = Duration.ofDays(7);
@@ -27,25 +33,27 @@ public record DeploymentLink(
   private static final int ROLLOUTS_FOR_USUAL_GAP = 5;
 
   /** Lets the successes of a service, oldest first, claim the changes that they contain. */
-  public static Map<Change, DeploymentLink> claim(Rollouts rollouts) {
-    Service service = rollouts.service();
-    Instant oldBefore = oldBefore(rollouts.all());
+  static Map<Change, DeploymentLink> claim(
+      Service service,
+      List<Rollout> rollouts,
+      List<Rollouts.Success> successes,
+      DeployedCommits commits) {
+    Instant oldBefore = oldBefore(rollouts);
     Map<Change, DeploymentLink> links = new HashMap<>();
     BitSet seen = new BitSet();
-    for (int i = 0; i < rollouts.successes().size(); i++) {
+    for (int i = 0; i < successes.size(); i++) {
       Map<Change, String> methods = new LinkedHashMap<>();
-      rollouts
-          .commits()
-          .visitNew(
-              i, seen, collect(service, "commit", methods), collect(service, "time", methods));
-      Deployment deployment = rollouts.successes().get(i).deployment();
-      Rollout rollout = rollouts.successes().get(i).rollout();
-      boolean isFirstRollout = rollout.equals(rollouts.all().get(0));
+      commits.visitNew(
+          i, seen, collect(service, "commit", methods), collect(service, "time", methods));
+      Rollouts.Success success = successes.get(i);
+      Rollout rollout = success.rollout();
+      boolean isFirstRollout = rollout.equals(rollouts.get(0));
       methods.forEach(
           (change, method) -> {
             boolean isOld = isFirstRollout && change.mergedAt().isBefore(oldBefore);
             DeploymentLink link =
-                new DeploymentLink(service.name(), deployment, rollout, method, isOld);
+                new DeploymentLink(
+                    service.name(), success.deployment(), success.key(), rollout, method, isOld);
             boolean isFirstLink = links.putIfAbsent(change, link) == null;
             if (isFirstLink && !isOld && change.whyNot() == null && !change.isOnlyRevert()) {
               rollout.changes().add(change);

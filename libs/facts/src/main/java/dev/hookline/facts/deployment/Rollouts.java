@@ -1,10 +1,12 @@
 package dev.hookline.facts.deployment;
 
+import dev.hookline.facts.change.Change;
 import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.CommitGraph;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,8 @@ import java.util.function.IntConsumer;
 
 /** Groups the production deployments of a service into rollouts, and finds the rollbacks. */
 public final class Rollouts {
-  /** A successful production deployment with its rollout. */
-  public record Success(Deployment deployment, Rollout rollout) {}
+  /** A successful production deployment with its {@link Service#keyOf key} and its rollout. */
+  public record Success(Deployment deployment, String key, Rollout rollout) {}
 
   /** The indexes of the changes that certain edges lead to, and of those that guesses lead to. */
   public record LiveChanges(BitSet certain, BitSet guessed) {
@@ -23,14 +25,15 @@ public final class Rollouts {
     }
   }
 
-  private final Service service;
+  private Service service;
   private final List<Rollout> all = new ArrayList<>();
   private final List<Success> successes = new ArrayList<>();
 
-  /** When each commit was first live, by environment and hash. */
+  /** When each commit was first live, by environment and hash. Only the constructor uses it. */
   private final Map<List<String>, Instant> firstLive = new HashMap<>();
 
-  private final DeployedCommits commits;
+  private final Map<Change, DeploymentLink> links;
+  private final LiveChanges liveChanges = new LiveChanges(new BitSet(), new BitSet());
 
   /** Goes through the successes of a service, oldest first. */
   public Rollouts(Service service) {
@@ -54,13 +57,35 @@ public final class Rollouts {
       if (live != null && replacesOtherCommit && isRollback(deployment, live.deployment())) {
         rollout.rollBack(live.rollout(), deployment.liveAt());
       }
-      Success success = new Success(deployment, rollout);
+      Success success = new Success(deployment, service.keyOf(deployment), rollout);
       successes.add(success);
       liveByEnvironment.put(deployment.environmentKey(), success);
     }
-    commits =
+    firstLive.clear();
+    DeployedCommits commits =
         new DeployedCommits(
             service.changes().history(), successes.stream().map(Success::deployment).toList());
+    links = DeploymentLink.claim(service, all, successes, commits);
+    commits.visitLive(collectInto(liveChanges.certain()), collectInto(liveChanges.guessed()));
+  }
+
+  /**
+   * Makes these rollouts those of a newer version of the service, if that version would get equal
+   * rollouts. Returns whether it did.
+   */
+  public boolean reuseFor(Service newer) {
+    if (!service.shipsLike(newer)) {
+      return false;
+    }
+    // The rollouts refer to the older deployments, so the equal copies need not stay on the heap.
+    Collections.copy(newer.deployments(), service.deployments());
+    service = newer;
+    return true;
+  }
+
+  /** Returns the first deployment of each change that the service has shipped. */
+  public Map<Change, DeploymentLink> links() {
+    return links;
   }
 
   /** Returns the service. */
@@ -83,19 +108,12 @@ public final class Rollouts {
    * contains. A rollback takes changes out, and so does the deployment of a diverged branch.
    */
   public LiveChanges liveChanges() {
-    LiveChanges live = new LiveChanges(new BitSet(), new BitSet());
-    commits.visitLive(collectInto(live.certain()), collectInto(live.guessed()));
-    return live;
+    return liveChanges;
   }
 
   private IntConsumer collectInto(BitSet changes) {
     IntConsumer addChange = changes::set;
     return commitIndex -> service.changes().visitDeliveredBy(commitIndex, addChange);
-  }
-
-  /** Returns what each of the {@link #successes} contains. */
-  DeployedCommits commits() {
-    return commits;
   }
 
   private boolean isRollback(Deployment next, Deployment live) {

@@ -103,6 +103,14 @@ public final class Service {
     return path.startsWith(directory) || (isDirectory && directory.startsWith(path));
   }
 
+  /** Returns whether all that {@link Rollouts} are derived from is equal. */
+  boolean shipsLike(Service other) {
+    return name.equals(other.name)
+        && changes.equals(other.changes)
+        && covered.equals(other.covered)
+        && deployments.equals(other.deployments);
+  }
+
   boolean covers(int changeIndex) {
     return covered.get(changeIndex);
   }

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Says who is behind an organisation's accounts, and in which teams they were. Immutable. */
 public final class People {
@@ -89,12 +91,13 @@ public final class People {
 
   /** Returns the sorted names of the teams that someone was in at a time. */
   public List<String> teams(Identity identity, Instant at) {
-    return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
-        .filter(membership -> membership.covers(at))
-        .map(Membership::team)
-        .distinct()
-        .sorted()
-        .toList();
+    SortedSet<String> teams = new TreeSet<>();
+    for (Membership membership : membershipsByPerson.getOrDefault(identity.person(), List.of())) {
+      if (membership.covers(at)) {
+        teams.add(membership.team());
+      }
+    }
+    return List.copyOf(teams);
   }
 
   /**
