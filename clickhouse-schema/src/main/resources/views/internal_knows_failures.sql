@@ -4,7 +4,7 @@ CREATE VIEW ${database}.internal_knows_failures AS
 SELECT if(
     count() > 0 AND countIf(source <> 'git') = 0,
     countIf(failed OR is_rework) > 0,
-    (SELECT count() FROM (SELECT 1 FROM ${database}.internal_failure_signs WHERE org = {org:String} LIMIT 1)) > 0) AS known
+    assumeNotNull((SELECT has_sign FROM ${database}.internal_failure_signs(org = {org:String})))) AS known
 FROM ${database}.v_deployments
 WHERE org = {org:String} AND ({repo_id:UInt64} <> 0 OR {service:String} <> '')
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

@@ -2,20 +2,14 @@
 -- order: 184
 -- chart: table
 -- about: The DORA metrics of each service, by name, compared with the previous period. Time in review is the part of the lead time from ready for review to the merge. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or one made during a failure. A change of several services counts for each, with that service's lead time.
--- As in internal_knows_failures, a service known only from a git clone has unknown failures, unless it has a failure or rework itself.
-WITH (
-    SELECT groupArray(service) FROM (
-        SELECT service FROM v_deployments
-        WHERE org = {org:String} AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        GROUP BY service
-        HAVING min(source = 'git' AND NOT failed AND NOT is_rework))) AS silent_clones
+WITH (SELECT groupArray(service) FROM internal_silent_clones(org = {org:String}, repo_id = {repo_id:UInt64})) AS silent_clones
 SELECT
     name AS service,
     * EXCEPT (name),
     failed_deployments / nullIf(deployments, 0) AS change_failure_rate,
     rework_deployments / nullIf(deployments, 0) AS rework_rate,
     (SELECT toUnixTimestamp(hour) FROM internal_first_events WHERE org = {org:String}) AS first_event,
-    if(has(silent_clones, name), 0, (SELECT count() FROM (SELECT 1 FROM internal_failure_signs WHERE org = {org:String} LIMIT 1))) AS failure_signs
+    if(has(silent_clones, name), 0, (SELECT has_sign FROM internal_failure_signs(org = {org:String}))) AS failure_signs
 FROM internal_dora_groups(
     each = 'service', org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     period = {period:String}, tz = {tz:String},

@@ -227,17 +227,18 @@ class ReadingViewsIT {
   @Test
   void everyParameterizedViewReturnsRows() {
     Map<String, String> arguments =
-        Map.of(
-            "org", "'acme'",
-            "repo_id", "0",
-            "team", "'core'",
-            "service", "''",
-            "each", "'team'",
-            "before", "'2026-02-22 18:30:00'",
-            "period", "'week'",
-            "tz", "'Asia/Kolkata'",
-            "from", "'2026-03-01 18:30:00'",
-            "to", "'2026-03-08 18:30:00'");
+        Map.ofEntries(
+            Map.entry("org", "'acme'"),
+            Map.entry("repo_id", "0"),
+            Map.entry("team", "'core'"),
+            Map.entry("service", "''"),
+            Map.entry("each", "'team'"),
+            Map.entry("before", "'2026-02-22 18:30:00'"),
+            Map.entry("period", "'week'"),
+            Map.entry("tz", "'Asia/Kolkata'"),
+            Map.entry("from", "'2026-03-01 18:30:00'"),
+            Map.entry("to", "'2026-03-08 18:30:00'"),
+            Map.entry("time", "'run'"));
     List<String> views =
         database.rows(
             "SELECT name, arrayStringConcat(arrayDistinct(extractAll("
@@ -255,7 +256,10 @@ class ReadingViewsIT {
       assertThat(database.rows("SELECT * FROM " + call).isEmpty())
           .as(call)
           .isEqualTo(
-              words.get(0).matches("internal_(dora_(changes|deployments|groups)|ignored_reviews)"));
+              words
+                  .get(0)
+                  .matches(
+                      "internal_(dora_(changes|deployments|groups)|ignored_reviews|longest_jobs|silent_clones)"));
     }
   }
 }

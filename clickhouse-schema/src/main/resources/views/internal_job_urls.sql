@@ -1,0 +1,13 @@
+-- The URL of each stored version of a job. The highest version is the current one.
+--
+-- URLs are 70 % of the bytes of a job panel's columns. So a panel aggregates without them, and looks up its ten URLs here.
+-- Without FINAL, ClickHouse reads the URLs only of the granules that have these jobs.
+CREATE VIEW ${database}.internal_job_urls
+(
+    org       LowCardinality(String) COMMENT 'organisation',
+    repo_name LowCardinality(String) COMMENT 'name of the repository in this version',
+    job_id    UInt64 COMMENT 'the provider''s id',
+    url       String COMMENT 'its page; empty if unknown',
+    version   UInt64 COMMENT 'version of the fact'
+) AS
+SELECT org, repo_name, job_id, url, version FROM ${database}.fact_workflow_jobs;
