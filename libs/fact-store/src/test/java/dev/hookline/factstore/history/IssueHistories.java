@@ -172,6 +172,11 @@ final class IssueHistories {
           h.expectPanel("slowest-jobs", "job, runs, median_seconds", "lint 1 60", "test 1 600");
           h.expectPanel("waiting-jobs", "job, runs, median_seconds", "lint 1 300", "test 2 120");
           h.expectPanel(
+              "waiting-jobs",
+              "job, url IN (SELECT url FROM v_workflow_jobs WHERE queued_seconds > 60)",
+              "lint 1",
+              "test 1");
+          h.expectPanel(
               "flaky-jobs",
               "job, flaky_share, match(url, '/actions/runs/[0-9]+/job/[0-9]+$')",
               "test 0.5 1");
