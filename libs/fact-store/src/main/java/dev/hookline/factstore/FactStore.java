@@ -42,7 +42,7 @@ public final class FactStore {
    * @param incrementalFrom the number of objects from which an event no longer reads a whole scope
    */
   record Limits(long heapBytes, long incrementalFrom) {
-    static final Limits DEFAULT = new Limits(Runtime.getRuntime().maxMemory() / 10 * 6, 5_000);
+    static final Limits DEFAULT = new Limits(Runtime.getRuntime().maxMemory() / 10 * 7, 5_000);
   }
 
   private static final SecureRandom RANDOM = new SecureRandom();

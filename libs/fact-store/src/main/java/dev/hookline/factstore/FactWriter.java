@@ -19,7 +19,7 @@ final class FactWriter implements Consumer<StoredRows.Write> {
   private final BiConsumer<String, byte[]> insert;
   private final ScopeMarks marks;
   private final long writer;
-  private final Map<FactTable, ByteArrayOutputStream> buffers = new IdentityHashMap<>();
+  private final IdentityHashMap<FactTable, ByteArrayOutputStream> buffers = new IdentityHashMap<>();
   private final Set<Scope> changed = new HashSet<>();
   private final Map<Scope, Mark> firstMarks = new HashMap<>();
   private long bufferedBytes;

@@ -15,8 +15,11 @@ import java.util.stream.Collectors;
 /** Reads the newest version of an organisation's objects. They share their equal strings. */
 final class ObjectReader {
 
-  /** The heap of an object without its strings, with what the rules derive from it. */
-  private static final int OBJECT_BYTES = 350;
+  /**
+   * The heap of an object without its strings, with what the rules derive from it. The figure is
+   * from a class histogram of the monorepo in {@code bench analytics}.
+   */
+  private static final int OBJECT_BYTES = 500;
 
   private static final int STRING_BYTES = 48;
 

@@ -6,12 +6,40 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 
 /** Encodes one fact after the other in RowBinary, and hashes it. Not thread-safe. */
 final class RowEncoder {
 
-  private final ByteArrayOutputStream key = new ByteArrayOutputStream();
-  private final ByteArrayOutputStream content = new ByteArrayOutputStream();
+  /** Takes no lock for each value, which would cost more than the value. */
+  private static final class Buffer extends ByteArrayOutputStream {
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+    public void write(int value) {
+      makeRoom(1);
+      buf[count++] = (byte) value;
+    }
+
+    @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+    public void write(byte[] bytes, int offset, int length) {
+      makeRoom(length);
+      System.arraycopy(bytes, offset, buf, count, length);
+      count += length;
+    }
+
+    long hash(MessageDigest digest) {
+      digest.update(buf, 0, count);
+      return ByteBuffer.wrap(digest.digest()).getLong();
+    }
+
+    private void makeRoom(int length) {
+      buf = count + length <= buf.length ? buf : Arrays.copyOf(buf, 2 * (count + length));
+    }
+  }
+
+  private final Buffer key = new Buffer();
+  private final Buffer content = new Buffer();
   private final MessageDigest sha256;
 
   RowEncoder() {
@@ -41,14 +69,10 @@ final class RowEncoder {
 
   /** Returns the first 64 bits of the key's SHA-256. Stored row ids depend on it. */
   long keyHash() {
-    return hash(key);
+    return key.hash(sha256);
   }
 
   long contentHash() {
-    return hash(content);
-  }
-
-  private long hash(ByteArrayOutputStream bytes) {
-    return ByteBuffer.wrap(sha256.digest(bytes.toByteArray())).getLong();
+    return content.hash(sha256);
   }
 }

@@ -31,7 +31,7 @@ final class StoredRows {
   }
 
   private final Scope scope;
-  private final Map<FactTable, Map<Long, Row>> tables = new IdentityHashMap<>();
+  private final IdentityHashMap<FactTable, Map<Long, Row>> tables = new IdentityHashMap<>();
   private final RowEncoder encoder = new RowEncoder();
   private final List<Write> pending = new ArrayList<>();
   private long pendingChecksum;
