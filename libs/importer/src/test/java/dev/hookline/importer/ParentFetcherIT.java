@@ -53,6 +53,22 @@ class ParentFetcherIT extends SmallOrganisation {
   }
 
   @Test
+  void aNewGuessIsFoundAfterARoundWithoutGuesses() {
+    push(shop, daysAgo(20));
+    deploy(shop, daysAgo(19));
+    updateFacts();
+    ParentFetcher fetcher = fetcher(accepted::add);
+    fetcher.run();
+    assertThat(accepted).isEmpty();
+
+    mergeBeforeALostPush(shop, daysAgo(9));
+    updateFacts();
+    fetcher.run();
+
+    assertThat(accepted).hasSize(1);
+  }
+
+  @Test
   void aDeployedTopicBranchGetsItsRealStart() {
     push(shop, daysAgo(20));
     deploy(shop, daysAgo(19));

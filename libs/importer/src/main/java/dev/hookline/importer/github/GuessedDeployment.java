@@ -63,6 +63,17 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
       ORDER BY max(created_at) DESC, repo_id, deployed_sha
       LIMIT 1000""";
 
+  /**
+   * Returns a value that changes with the organisation's facts. It also changes every day, because
+   * a late push can reveal a topic branch without changing a fact. The query reads one row per
+   * scope.
+   */
+  static String factsVersion(ClickHouseClient clickHouse, String org) {
+    Sql sql =
+        Sql.of("SELECT today(), sum(version) FROM fact_scopes FINAL WHERE org = {org:String}");
+    return clickHouse.text(sql.bind("org", org), "TSV");
+  }
+
   /** Returns the newest 1,000 deployments whose ancestors no stored event has, newest first. */
   static List<GuessedDeployment> notFetched(
       ClickHouseClient clickHouse, String org, Collection<Long> pausedRepoIds) {

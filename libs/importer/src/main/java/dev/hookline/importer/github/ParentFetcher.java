@@ -22,6 +22,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -48,6 +49,9 @@ public final class ParentFetcher {
 
   private record Failure(Instant retryAt, String message) {}
 
+  /** What the search for guesses depends on. */
+  private record SearchInputs(String factsVersion, Set<Long> pausedRepoIds) {}
+
   private final GitHubApi api;
   private final String org;
   private final ClickHouseClient clickHouse;
@@ -56,6 +60,9 @@ public final class ParentFetcher {
 
   /** The commits whose events the gateway has accepted, and ClickHouse does not have yet. */
   private final Set<String> keysInFlight = new HashSet<>();
+
+  /** The search reads the whole history, so a search that found nothing is not repeated. */
+  private Optional<SearchInputs> lastEmptySearch = Optional.empty();
 
   /**
    * Creates a fetcher without sending a request.
@@ -73,8 +80,15 @@ public final class ParentFetcher {
   /** Runs one round, newest deployment first. Without a new guess it sends no request. */
   public void run() {
     failuresByRepoId.values().removeIf(failure -> !failure.retryAt().isAfter(api.now()));
+    SearchInputs inputs =
+        new SearchInputs(
+            GuessedDeployment.factsVersion(clickHouse, org), Set.copyOf(failuresByRepoId.keySet()));
+    if (lastEmptySearch.equals(Optional.of(inputs))) {
+      return;
+    }
     List<GuessedDeployment> deployments =
-        GuessedDeployment.notFetched(clickHouse, org, failuresByRepoId.keySet());
+        GuessedDeployment.notFetched(clickHouse, org, inputs.pausedRepoIds());
+    lastEmptySearch = deployments.isEmpty() ? Optional.of(inputs) : Optional.empty();
     keysInFlight.retainAll(
         deployments.stream().map(GuessedDeployment::key).collect(Collectors.toSet()));
     Set<Long> checkedRepoIds = new HashSet<>();
