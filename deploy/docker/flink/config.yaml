@@ -76,7 +76,7 @@ taskmanager:
 parallelism:
   default: {{parallelism}}
 heartbeat:
-  interval: 500
+  interval: {{heartbeatIntervalMs}}
   timeout: {{heartbeatTimeoutMs}}
   rpc-failure-threshold: 2
 pekko:

@@ -31,6 +31,8 @@ public final class FlinkCluster extends ProcessGroup {
     String url = "http://127.0.0.1:" + restPort;
     this.rest = new FlinkClient(URI.create(url));
     this.files = new ClusterFiles(options.lib, options.directory, options.job);
+    // Frequent heartbeats cost CPU, and only help if another TaskManager can take over at once.
+    Duration heartbeatInterval = Duration.ofMillis(options.taskManagers > 1 ? 500 : 2_500);
     this.config =
         Map.of(
             "restPort",
@@ -43,8 +45,10 @@ public final class FlinkCluster extends ProcessGroup {
             options.job.parallelism(),
             "taskHeapMib",
             Builder.TASK_HEAP_MIB,
+            "heartbeatIntervalMs",
+            heartbeatInterval.toMillis(),
             "heartbeatTimeoutMs",
-            options.heartbeatTimeout.toMillis());
+            heartbeatInterval.plus(options.heartbeatTimeout).toMillis());
     this.jobManager = new JobManager(files, url, rest);
     int heap = Builder.TASK_HEAP_MIB + Builder.FRAMEWORK_HEAP_MIB;
     this.taskManagers =
@@ -137,7 +141,7 @@ public final class FlinkCluster extends ProcessGroup {
     private int restPort;
     private String portSetting = "the REST port";
 
-    private Duration heartbeatTimeout = Duration.ofSeconds(5);
+    private Duration heartbeatTimeout = Duration.ofMillis(4_500);
     private int taskManagers = 1;
 
     private Builder(Path lib, DataDirectory directory, FlinkJob job) {
@@ -157,7 +161,9 @@ public final class FlinkCluster extends ProcessGroup {
       return this;
     }
 
-    /** Sets Flink's heartbeat timeout; 5 s by default. A process that exits is detected sooner. */
+    /**
+     * Sets how late a heartbeat may be; 4.5 s by default. A process that exits is detected sooner.
+     */
     public Builder heartbeatTimeout(Duration timeout) {
       this.heartbeatTimeout = timeout;
       return this;

@@ -31,6 +31,8 @@ final class JobManager extends ProcessService {
             "-Xms64m",
             "-Xmx256m",
             "-XX:MaxMetaspaceSize=128m",
+            // No event passes through this process, so the optimizing compiler would not pay off.
+            "-XX:CompilationMode=quick-only",
             // the file that the web interface shows
             "-Dlog.file=" + log()),
         List.of(
