@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Keeps the fact tables equal to what the objects give. A new store compares every scope, so it
@@ -97,9 +98,9 @@ public final class FactStore {
     for (Organisation organisation : store.organisations.values()) {
       organisation.plan(store.position.time());
       for (boolean large : List.of(false, true)) {
-        for (List<Task> batch; !(batch = organisation.backlog.take(large, true)).isEmpty(); ) {
-          noteErrors(store.audit(organisation, batch, mismatches), errors);
-        }
+        Stream.generate(() -> organisation.backlog.take(large, /* ignoresThrottle= */ true))
+            .takeWhile(batch -> !batch.isEmpty())
+            .forEach(batch -> noteErrors(store.audit(organisation, batch, mismatches), errors));
       }
     }
     requireNone(errors);
