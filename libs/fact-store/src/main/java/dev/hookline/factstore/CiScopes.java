@@ -36,7 +36,7 @@ record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reserv
           %2$s OR (parent_run_id != 0 AND %3$s) OR (sha != '' AND sha IN (
               SELECT sha FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
               UNION ALL
-              SELECT sha FROM fact_workflow_runs WHERE %4$s AND %2$s)))""";
+              SELECT head_sha FROM fact_workflow_runs WHERE %4$s AND %2$s)))""";
 
   /** The objects of some runs of one repository. */
   private record Runs(

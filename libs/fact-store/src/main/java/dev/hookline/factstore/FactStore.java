@@ -66,7 +66,10 @@ public final class FactStore {
     this(clickHouse, Limits.DEFAULT, step -> {});
   }
 
-  /** Calls {@code beforeStep} with each "insert", and with each scope before its rules. */
+  /**
+   * Calls {@code beforeStep} with each "insert", with each scope before its rules, and with "part
+   * of" and the kind of a scope that is updated incrementally.
+   */
   FactStore(ClickHouseClient clickHouse, Limits limits, Consumer<String> beforeStep) {
     this.clickHouse = clickHouse;
     this.limits = limits;

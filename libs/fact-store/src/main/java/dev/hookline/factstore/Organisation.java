@@ -86,10 +86,15 @@ final class Organisation {
 
   void add(InsertedRows rows) {
     inserted.add(rows);
+    if (rows.isOfDelivery()) {
+      deliveryRows.putIfAbsent(rows.repository(), 0L);
+    }
   }
 
   void addWrittenByOthers(Scope scope) {
     writtenByOthers.add(scope);
+    // A scope without objects that fails now must also be compared after the next catalog.
+    sizes.putIfAbsent(scope, 0L);
   }
 
   /** Adds the tasks for all inserts so far. If ClickHouse fails, the next call adds them. */
@@ -157,9 +162,6 @@ final class Organisation {
       ObjectReader reader = new ObjectReader(clickHouse, org, heap);
       ObjectCache.Delta delta =
           objects.refresh(reader, Selections.shared(reader, catalog, ids), ids);
-      inserted.stream()
-          .filter(InsertedRows::isOfDelivery)
-          .forEach(rows -> deliveryRows.putIfAbsent(rows.repository(), 0L));
       ScopeRouter.Changed changed =
           router.apply(delta.removed(), delta.added(), deliveryRows.keySet());
       shared = objects;
@@ -184,7 +186,7 @@ final class Organisation {
     if (previous.error() != null || context.error() != null || scope.is(Scope.DELIVERY)) {
       return true;
     }
-    return !scope.is(Scope.TEAMS)
+    return (scope.is(Scope.CI) || scope.is(Scope.ISSUES))
         && (!previous
                 .router()
                 .nameOf(scope.repository())

@@ -43,7 +43,7 @@ final class ScopeCache {
 
   /** The estimated heap of one computation. {@link #accept} adds bytes, and throws at the limit. */
   final class Reservation implements LongConsumer, AutoCloseable {
-    private final long limit;
+    private long limit;
     private long bytes;
 
     private Reservation(long limit) {
@@ -57,6 +57,12 @@ final class ScopeCache {
       if (bytes > limit) {
         throw new TooLargeException(maxBytes);
       }
+    }
+
+    /** Takes over the bytes of a cache entry. They do not count against the limit. */
+    void takeOver(long cachedBytes) {
+      limit += cachedBytes;
+      accept(cachedBytes);
     }
 
     long bytes() {

@@ -15,6 +15,7 @@ import dev.hookline.factstore.ScopeMarks.Mark;
 import dev.hookline.model.ModelObject;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,12 @@ final class Update {
 
   private static final Logger LOG = LoggerFactory.getLogger(Update.class);
 
+  /** Only these tables have the column that selects a part of a scope. */
+  private static final Map<String, Set<String>> PART_TABLES =
+      Map.of(
+          Scope.CI, Set.of("fact_workflow_runs", "fact_workflow_jobs"),
+          Scope.ISSUES, Set.of("fact_issues", "fact_issue_transitions"));
+
   private final Map<Scope, Mark> results = new HashMap<>();
   private final ClickHouseClient clickHouse;
   private final Organisation organisation;
@@ -44,7 +51,7 @@ final class Update {
   /**
    * What the updates of one thread share.
    *
-   * @param beforeScope runs before the rules of each scope
+   * @param beforeScope runs before the rules of each scope, and before each incremental update
    * @param isAudit whether the update only compares, and so must leave nothing in memory
    */
   record Environment(
@@ -82,7 +89,7 @@ final class Update {
         withHeap(List.of(scope), heap -> updateCached(task, heap));
       } else if (isPartial(task)) {
         withHeap(List.of(scope), heap -> updatePart(task, heap));
-      } else {
+      } else if (environment.isLarge() || !organisation.isLarge(scope)) {
         whole.add(scope);
       }
     }
@@ -181,7 +188,10 @@ final class Update {
     boolean isValid = cached != null;
     ChangedIds ids = isValid ? task.ids() : ChangedIds.ALL;
     ObjectCache objects = isValid ? cached.objects() : new ObjectCache();
-    heap.accept(isValid ? cached.bytes() : 0);
+    heap.takeOver(isValid ? cached.bytes() : 0);
+    if (isValid) {
+      environment.beforeScope().accept("part of " + scope.kind());
+    }
     boolean isChanged = refresh(objects, scope, snapshot, ids, heap);
     StoredRows rows = isValid ? cached.rows() : readRows(scope, Conditions.ALL, heap);
     DeliveryMemo memo = isValid ? cached.memo() : new DeliveryMemo();
@@ -227,11 +237,12 @@ final class Update {
       part = Conditions.in("id", task.ids().idsOf(ObjectTable.ISSUES));
       IssueScopes.Project project = IssueScopes.load(reader, List.of(scope), part).get(scope);
       StatusCategories categories = organisation.statusCategories.get(scope);
-      if (categories == null || !categories.agreeWith(project.transitions())) {
+      if (categories == null || !categories.agreeWith(project.issues(), project.transitions())) {
         return;
       }
       rules = issueRules(scope, project, categories);
     }
+    environment.beforeScope().accept("part of " + scope.kind());
     StoredRows rows = readRows(scope, part, heap);
     compare(scope, rules, rows, marks.of(scope).checksum() - rows.checksum());
   }
@@ -281,7 +292,10 @@ final class Update {
     try (Reservation heap = reserve()) {
       action.accept(heap);
     } catch (ScopeCache.TooLargeException e) {
-      for (Scope scope : environment.isLarge() ? scopes : List.<Scope>of()) {
+      if (environment.isAudit()) {
+        scopes.forEach(scope -> results.put(scope, Mark.failed(e.getMessage(), 0)));
+      } else if (environment.isLarge() && scopes.size() == 1) {
+        Scope scope = scopes.get(0);
         LOG.error("Cannot compute {} in {}: {}", scope.name(), scope.org(), e.getMessage());
         organisation.tooLarge.put(scope, e.getMessage());
         fail(scope, e.getMessage());
@@ -299,7 +313,8 @@ final class Update {
   }
 
   private StoredRows readRows(Scope scope, Sql part, Reservation heap) {
-    return StoredRows.read(clickHouse, List.of(scope), marks.tablesWithRows(), part, heap)
-        .get(scope);
+    Set<String> tables = new HashSet<>(marks.tablesWithRows());
+    tables.retainAll(PART_TABLES.getOrDefault(scope.kind(), tables));
+    return StoredRows.read(clickHouse, List.of(scope), tables, part, heap).get(scope);
   }
 }

@@ -3,6 +3,7 @@ package dev.hookline.factstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.model.Tag;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -97,6 +98,26 @@ class FactStoreFaultsIT extends FactStoreFixture {
     store.update();
 
     assertThat(run(TITLES)).containsExactly("second");
+    assertCurrent();
+  }
+
+  @Test
+  void whatAStoreFindsBesideAnInvalidCatalogIsComputedAfterTheNextCatalog() {
+    insert(new Tag(origin(), 8, "v1", "abc1234", TIME));
+    catalog("{\"deployments\": [{\"by\": \"tag\"}]}");
+    store.update();
+    run("TRUNCATE TABLE tags");
+    run(
+        """
+        INSERT INTO workflow_runs (org, source, repo_id, run_id, attempt, workflow, status, conclusion)
+        VALUES ('acme', 'github', 9, 1, 1, 'ship', 'completed', 'success')""");
+    catalog(RandomChanges.INVALID_CATALOG);
+    store = store(steps::add);
+    store.update();
+    catalog("{\"deployments\": [{\"by\": \"workflow\", \"name\": \"ship\"}]}");
+    store.update();
+
+    assertThat(run("SELECT repo_id FROM fact_deployments FINAL")).containsExactly("9");
     assertCurrent();
   }
 

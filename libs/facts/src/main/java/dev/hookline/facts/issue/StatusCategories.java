@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record StatusCategories(Map<String, String> byStatus) {
 
-  /** Takes each category from the newest transition of these issues that names it. */
+  /** Takes each category from the newest transition that names it. Deleted issues do not count. */
   public static StatusCategories of(
       Collection<Issue> issues, Collection<IssueTransition> transitions) {
-    Set<Long> ids = issues.stream().map(Issue::id).collect(Collectors.toSet());
+    Set<Long> ids = idsOfExisting(issues);
     Map<String, String> byStatus = new HashMap<>(Map.of("open", "new", "closed", Resolution.DONE));
     transitions.stream()
         .filter(transition -> ids.contains(transition.issueId()))
@@ -29,13 +29,22 @@ public record StatusCategories(Map<String, String> byStatus) {
     return new StatusCategories(byStatus);
   }
 
-  /**
-   * Returns whether new transitions, or new versions of them, leave these categories as they are.
-   */
-  public boolean agreeWith(Collection<IssueTransition> transitions) {
+  /** Returns whether changed issues, with all their transitions, surely keep these categories. */
+  public boolean agreeWith(Collection<Issue> issues, Collection<IssueTransition> transitions) {
+    Set<Long> ids = idsOfExisting(issues);
     return transitions.stream()
         .filter(StatusCategories::setsStatus)
-        .allMatch(move -> Objects.equals(byStatus.get(move.toId()), categoryOf(move)));
+        .allMatch(
+            move ->
+                ids.contains(move.issueId())
+                    && Objects.equals(byStatus.get(move.toId()), categoryOf(move)));
+  }
+
+  private static Set<Long> idsOfExisting(Collection<Issue> issues) {
+    return issues.stream()
+        .filter(issue -> !issue.deleted())
+        .map(Issue::id)
+        .collect(Collectors.toSet());
   }
 
   private static boolean setsStatus(IssueTransition transition) {
