@@ -235,8 +235,8 @@ public final class FactStore {
       throw e;
     }
     noteErrors(results, errors);
-    // A busy large scope thus takes at most half of its thread.
-    long throttleNanos = large ? System.nanoTime() - start : 0;
+    // A busy large scope thus leaves a fifth of the time to readers and other large scopes.
+    long throttleNanos = large ? (System.nanoTime() - start) / 4 : 0;
     for (Task task : batch) {
       if (results.containsKey(task.scope())) {
         organisation.backlog.done(task.scope(), throttleNanos);
