@@ -122,7 +122,7 @@ final class Backlog {
     done(scope, delay.toNanos());
   }
 
-  /** Returns the time before which all inserts are in the facts. */
+  /** Returns the watermark: the facts include all earlier inserts. */
   synchronized Instant currentAt(Instant polledAt) {
     return Stream.concat(waiting.values().stream(), running.values().stream())
         .map(Task::since)

@@ -114,7 +114,7 @@ final class Organisation {
     plannedUntil = polledAt;
   }
 
-  /** Returns the time before which all inserts are in the facts. */
+  /** Returns the watermark: the facts include all earlier inserts. */
   Instant currentAt() {
     return backlog.currentAt(plannedUntil);
   }
