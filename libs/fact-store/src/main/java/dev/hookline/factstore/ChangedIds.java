@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ids of changed objects, by {@link ObjectTable#group group}. Immutable.
+ * The ids of changed objects, by {@link InputTable#group group}. Immutable.
  *
  * @param overflowed the groups with too many ids to list. Any object of these may have changed.
  */
@@ -20,7 +20,7 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
   static final ChangedIds NONE = new ChangedIds(Map.of(), Set.of());
   static final ChangedIds ALL =
       new ChangedIds(
-          Map.of(), ObjectTable.ALL.stream().map(ObjectTable::group).collect(Collectors.toSet()));
+          Map.of(), InputTable.ALL.stream().map(InputTable::group).collect(Collectors.toSet()));
 
   static ChangedIds of(String group, Set<String> ids) {
     boolean fits =
@@ -54,16 +54,16 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
     return byGroup.getOrDefault(group, Set.of());
   }
 
-  boolean affects(ObjectTable<?> table) {
+  boolean affects(InputTable<?> table) {
     return overflowed.contains(table.group()) || byGroup.containsKey(table.group());
   }
 
-  boolean includes(ObjectTable<?> table, ModelObject object) {
+  boolean includes(InputTable<?> table, ModelObject object) {
     return overflowed.contains(table.group()) || idsOf(table.group()).contains(table.idOf(object));
   }
 
   /** Returns the SQL condition for the objects that {@link #includes} accepts. */
-  Sql condition(ObjectTable<?> table) {
+  Sql condition(InputTable<?> table) {
     return overflowed.contains(table.group())
         ? Conditions.ALL
         : Conditions.in(table.idColumn(), idsOf(table.group()));

@@ -29,8 +29,8 @@ record InsertLog(ClickHouseClient clickHouse) {
 
     /** Returns whether the repository's delivery scope may need these rows. */
     boolean isOfDelivery() {
-      return group.equals(ObjectTable.RUNS)
-          || ObjectTable.DELIVERY.stream().anyMatch(delivery -> delivery.name().equals(table));
+      return group.equals(InputTable.RUNS)
+          || InputTable.DELIVERY.stream().anyMatch(delivery -> delivery.name().equals(table));
     }
   }
 
@@ -64,7 +64,7 @@ record InsertLog(ClickHouseClient clickHouse) {
               "tables",
               Stream.of(
                       FACT_TABLES.stream(),
-                      ObjectTable.ALL.stream().map(ObjectTable::name),
+                      InputTable.ALL.stream().map(InputTable::name),
                       Stream.of(CATALOGS))
                   .flatMap(names -> names)
                   .toList());
@@ -116,7 +116,7 @@ record InsertLog(ClickHouseClient clickHouse) {
     boolean listsIds = !previous.equals(Position.START);
     Position from = previous.beforeSweepsOf(to);
     List<Sql> queries = new ArrayList<>();
-    for (ObjectTable<?> table : ObjectTable.ALL) {
+    for (InputTable<?> table : InputTable.ALL) {
       if (to.isAhead(from, table.name())) {
         queries.add(Conditions.format(newObjects(table, listsIds), from.laterRows(table.name())));
       }
@@ -158,7 +158,7 @@ record InsertLog(ClickHouseClient clickHouse) {
   }
 
   /** A child pipeline also changes its parent. */
-  private static String newObjects(ObjectTable<?> table, boolean listsIds) {
+  private static String newObjects(InputTable<?> table, boolean listsIds) {
     String ids =
         table.type() == WorkflowRun.class
             ? "if(parent_run_id = 0, [run_id], [run_id, parent_run_id])"

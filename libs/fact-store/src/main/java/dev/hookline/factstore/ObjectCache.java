@@ -28,10 +28,10 @@ final class ObjectCache {
    */
   Delta refresh(
       ObjectReader reader, Map<Class<? extends ModelObject>, Sql> conditions, ChangedIds changed) {
-    Map<ObjectTable<?>, List<? extends ModelObject>> current = new LinkedHashMap<>();
+    Map<InputTable<?>, List<? extends ModelObject>> current = new LinkedHashMap<>();
     conditions.forEach(
         (type, condition) -> {
-          ObjectTable<?> table = ObjectTable.of(type);
+          InputTable<?> table = InputTable.of(type);
           if (changed.affects(table)) {
             current.put(
                 table, reader.read(type, Conditions.and(condition, changed.condition(table))));
@@ -53,7 +53,7 @@ final class ObjectCache {
   }
 
   private void replace(
-      ObjectTable<?> table, List<? extends ModelObject> current, ChangedIds changed, Delta delta) {
+      InputTable<?> table, List<? extends ModelObject> current, ChangedIds changed, Delta delta) {
     List<ModelObject> cached = byType.computeIfAbsent(table.type(), type -> new ArrayList<>());
     Collection<ModelObject> added =
         cached.isEmpty() ? new ArrayList<>(current) : new LinkedHashSet<>(current);

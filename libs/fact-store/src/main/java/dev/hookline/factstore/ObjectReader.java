@@ -39,14 +39,14 @@ final class ObjectReader {
   Sql select(String columns, Class<? extends ModelObject> type, Sql condition) {
     String select =
         "SELECT %s FROM %s FINAL WHERE org = {org:String} AND (%%s)"
-            .formatted(columns, ObjectTable.of(type).name());
+            .formatted(columns, InputTable.of(type).name());
     return Conditions.format(select, condition).bind("org", org);
   }
 
   <T extends ModelObject> List<T> read(Class<T> type, Sql condition) {
     List<T> objects = new ArrayList<>();
     clickHouse.binaryRows(
-        select(String.join(", ", ObjectTable.of(type).columns()), type, condition),
+        select(String.join(", ", InputTable.of(type).columns()), type, condition),
         in -> {
           heap.accept(OBJECT_BYTES);
           objects.add(RowBinary.read(type, in, this::intern));

@@ -215,15 +215,15 @@ final class Organisation {
 
   private void addTasks(InsertedRows rows, List<Task> tasks) {
     RepositoryKey key = rows.repository();
-    boolean isOfCi = rows.group().equals(ObjectTable.RUNS);
-    if (isOfCi || rows.group().equals(ObjectTable.ISSUES)) {
+    boolean isOfCi = rows.group().equals(InputTable.RUNS);
+    if (isOfCi || rows.group().equals(InputTable.ISSUES)) {
       Scope scope = Scope.of(org, isOfCi ? Scope.CI : Scope.ISSUES, key);
       sizes.merge(scope, rows.rows(), Long::sum);
       tasks.add(rows.table().equals(InsertLog.MOVED_ISSUES) ? compare(scope) : update(scope, rows));
     }
     if (rows.isOfDelivery() && (!isOfCi || !context.router().deployingWorkflows(key).isEmpty())) {
       // Most jobs are of workflows that do not deploy.
-      boolean counts = !isOfCi || rows.table().equals(ObjectTable.RUNS);
+      boolean counts = !isOfCi || rows.table().equals(InputTable.RUNS);
       deliveryRows.merge(key, counts ? rows.rows() : 0, Long::sum);
       tasks.add(update(deliveryScope(key), rows));
     }

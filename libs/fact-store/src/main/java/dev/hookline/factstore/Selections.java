@@ -55,7 +55,7 @@ final class Selections {
       ObjectReader reader, ScopeRouter router, Set<RepositoryKey> keys, ChangedIds changed) {
     Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
     if (!keys.isEmpty()) {
-      ObjectTable.DELIVERY.forEach(
+      InputTable.DELIVERY.forEach(
           table -> conditions.put(table.type(), Conditions.repositories(keys)));
     }
     List<RepositoryKey> deploying =
@@ -66,7 +66,7 @@ final class Selections {
       Sql repositories = Conditions.repositories(deploying);
       Sql runs =
           Conditions.format(DEPLOYING_RUNS, repositories, Conditions.in("workflow", workflows));
-      Sql changedRuns = Conditions.and(runs, changed.condition(ObjectTable.of(WorkflowRun.class)));
+      Sql changedRuns = Conditions.and(runs, changed.condition(InputTable.of(WorkflowRun.class)));
       Sql runIds = reader.select("source, run_id", WorkflowRun.class, changedRuns);
       conditions.put(WorkflowRun.class, runs);
       conditions.put(
@@ -80,12 +80,11 @@ final class Selections {
   static Map<Class<? extends ModelObject>, Sql> shared(
       ObjectReader reader, Catalog catalog, ChangedIds changed) {
     Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
-    ObjectTable.SHARED.forEach(table -> conditions.put(table.type(), Conditions.ALL));
+    InputTable.SHARED.forEach(table -> conditions.put(table.type(), Conditions.ALL));
     List<String> words = new ArrayList<>(catalog.incidents().labels().requiredTexts());
     words.addAll(catalog.incidents().types().requiredTexts());
     Sql incidents = MAY_BE_INCIDENT.bind("words", words);
-    Sql changedIncidents =
-        Conditions.and(incidents, changed.condition(ObjectTable.of(Issue.class)));
+    Sql changedIncidents = Conditions.and(incidents, changed.condition(InputTable.of(Issue.class)));
     conditions.put(Issue.class, incidents);
     conditions.put(IssueTransition.class, IssueScopes.transitionsOf(reader, changedIncidents));
     List<String> corrected = correctedIds(catalog);

@@ -32,7 +32,7 @@ final class StoredRows {
 
   private final Scope scope;
   private final IdentityHashMap<FactTable, Map<Long, Row>> tables = new IdentityHashMap<>();
-  private final RowEncoder encoder = new RowEncoder();
+  private final FactEncoder encoder = new FactEncoder();
   private final List<Write> pending = new ArrayList<>();
   private long pendingChecksum;
   private long checksum;

@@ -226,15 +226,14 @@ final class Update {
     Sql part;
     Rules rules;
     if (scope.is(Scope.CI)) {
-      Set<String> runIds =
-          CiScopes.withRelatives(reader, scope, task.ids().idsOf(ObjectTable.RUNS));
+      Set<String> runIds = CiScopes.withRelatives(reader, scope, task.ids().idsOf(InputTable.RUNS));
       if (runIds.size() > CiScopes.RUNS_PER_PAGE) {
         return;
       }
       part = Conditions.in("run_id", runIds);
       rules = ci().loadRuns(reader, scope, runIds);
     } else {
-      part = Conditions.in("id", task.ids().idsOf(ObjectTable.ISSUES));
+      part = Conditions.in("id", task.ids().idsOf(InputTable.ISSUES));
       IssueScopes.Project project = IssueScopes.load(reader, List.of(scope), part).get(scope);
       StatusCategories categories = organisation.statusCategories.get(scope);
       if (categories == null || !categories.agreeWith(project.issues(), project.transitions())) {

@@ -37,7 +37,7 @@ class FactStoreIT extends FactStoreFixture {
                 "SELECT name FROM system.tables WHERE database = currentDatabase()"
                     + " AND engine_full LIKE '%enable_block_number_column = 1%'"))
         .containsAll(ObjectTypes.all().stream().map(type -> type.table()).toList());
-    assertThat(ObjectTable.ALL).hasSameSizeAs(ObjectTypes.all());
+    assertThat(InputTable.ALL).hasSameSizeAs(ObjectTypes.all());
   }
 
   @Test

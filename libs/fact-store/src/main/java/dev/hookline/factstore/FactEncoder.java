@@ -9,7 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /** Encodes one fact after the other in RowBinary, and hashes it. Not thread-safe. */
-final class RowEncoder {
+final class FactEncoder {
 
   /** Takes no lock for each value, which would cost more than the value. */
   private static final class Buffer extends ByteArrayOutputStream {
@@ -42,7 +42,7 @@ final class RowEncoder {
   private final Buffer content = new Buffer();
   private final MessageDigest sha256;
 
-  RowEncoder() {
+  FactEncoder() {
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -32,14 +32,14 @@ import java.util.stream.Stream;
  * @param group the table whose ids these are. A job changes its run, and a transition its issue.
  * @param idColumn a column of the sorting key, so no newer version of an object has another id
  */
-record ObjectTable<T extends ModelObject>(
+record InputTable<T extends ModelObject>(
     Class<T> type, String name, String group, String idColumn, Function<T, ?> id) {
 
   static final String RUNS = "workflow_runs";
   static final String ISSUES = "issues";
 
   /** What a delivery scope reads of its repositories, beside the workflows that deploy. */
-  static final List<ObjectTable<?>> DELIVERY =
+  static final List<InputTable<?>> DELIVERY =
       List.of(
           table(PullRequest.class, "number", PullRequest::number),
           table(PullRequestChange.class, "pull_request_id", PullRequestChange::pullRequestId),
@@ -51,7 +51,7 @@ record ObjectTable<T extends ModelObject>(
           table(Release.class, "id", Release::id));
 
   /** What all scopes of an organisation share. */
-  static final List<ObjectTable<?>> SHARED =
+  static final List<InputTable<?>> SHARED =
       List.of(
           table(Account.class, "account_id", Account::accountId),
           table(Repository.class, "repo_id", Repository::repoId),
@@ -60,7 +60,7 @@ record ObjectTable<T extends ModelObject>(
           table(DeploymentReport.class, "id", DeploymentReport::id),
           table(IncidentReport.class, "id", IncidentReport::id));
 
-  private static final List<ObjectTable<?>> GROUPED =
+  private static final List<InputTable<?>> GROUPED =
       List.of(
           table(WorkflowRun.class, "run_id", WorkflowRun::runId),
           table(WorkflowJob.class, "run_id", WorkflowJob::runId).in(RUNS),
@@ -68,14 +68,14 @@ record ObjectTable<T extends ModelObject>(
           table(Issue.class, "id", Issue::id),
           table(IssueTransition.class, "issue_id", IssueTransition::issueId).in(ISSUES));
 
-  static final List<ObjectTable<?>> ALL =
+  static final List<InputTable<?>> ALL =
       Stream.of(DELIVERY, SHARED, GROUPED).flatMap(List::stream).toList();
 
-  static ObjectTable<?> of(Class<?> type) {
+  static InputTable<?> of(Class<?> type) {
     return ALL.stream().filter(table -> table.type == type).findFirst().orElseThrow();
   }
 
-  private static <T extends ModelObject> ObjectTable<T> table(
+  private static <T extends ModelObject> InputTable<T> table(
       Class<T> type, String idColumn, Function<T, ?> id) {
     String name =
         ObjectTypes.all().stream()
@@ -83,11 +83,11 @@ record ObjectTable<T extends ModelObject>(
             .findAny()
             .orElseThrow()
             .table();
-    return new ObjectTable<>(type, name, name, idColumn, id);
+    return new InputTable<>(type, name, name, idColumn, id);
   }
 
-  private ObjectTable<T> in(String otherGroup) {
-    return new ObjectTable<>(type, name, otherGroup, idColumn, id);
+  private InputTable<T> in(String otherGroup) {
+    return new InputTable<>(type, name, otherGroup, idColumn, id);
   }
 
   List<String> columns() {
