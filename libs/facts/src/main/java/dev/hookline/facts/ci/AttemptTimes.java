@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * approval, is neither. An attempt without known jobs keeps the provider's times.
  */
 final class AttemptTimes {
-  private final Attempt attempt;
+  private final RunAttempt attempt;
   private final WorkflowRun run;
   private final @Nullable Instant finishedAt;
   private final List<Interval> running = new ArrayList<>();
   private final List<Interval> waiting = new ArrayList<>();
 
-  AttemptTimes(Attempt attempt, RunnerWaits waits) {
+  AttemptTimes(RunAttempt attempt, RunnerWaits waits) {
     this.attempt = attempt;
     this.run = attempt.run();
     this.finishedAt = run.status().equals("completed") ? end(attempt) : null;
@@ -95,7 +95,7 @@ final class AttemptTimes {
   }
 
   /** Prefers the last job's end, because a run's time of update also moves after its end. */
-  private static Instant end(Attempt attempt) {
+  private static Instant end(RunAttempt attempt) {
     List<Instant> ends = new ArrayList<>(List.of(attempt.run().startedAt()));
     Instant updatedAt = attempt.run().updatedAt();
     if (attempt.jobs().isEmpty()) {

@@ -39,10 +39,10 @@ public final class CiFacts {
       Collection<WorkflowRun> runs,
       Collection<WorkflowJob> jobs,
       Collection<WorkflowTransition> transitions) {
-    List<Attempt> attempts = attempts(runs, jobs, transitions);
+    List<RunAttempt> attempts = attempts(runs, jobs, transitions);
     CiFacts facts = new CiFacts(repoName, new RunnerWaits(transitions), new FlakyJobs(attempts));
     List<Fact> rows = new ArrayList<>();
-    for (Attempt attempt : attempts) {
+    for (RunAttempt attempt : attempts) {
       rows.add(facts.runRow(attempt));
       String jobUrlPrefix = jobUrlPrefix(attempt.run());
       for (WorkflowJob job : attempt.jobs()) {
@@ -58,7 +58,7 @@ public final class CiFacts {
     return object.origin().source().equals("gitlab");
   }
 
-  private static List<Attempt> attempts(
+  private static List<RunAttempt> attempts(
       Collection<WorkflowRun> runs,
       Collection<WorkflowJob> jobs,
       Collection<WorkflowTransition> transitions) {
@@ -78,16 +78,16 @@ public final class CiFacts {
                 Comparator.comparingLong(WorkflowRun::runId)
                     .thenComparingLong(WorkflowRun::attempt))
             .toList();
-    List<Attempt> attempts = new ArrayList<>();
+    List<RunAttempt> attempts = new ArrayList<>();
     for (WorkflowRun run : roots) {
-      Attempt attempt = Attempt.of(run, jobsByRun.getOrDefault(run.runId(), List.of()));
+      RunAttempt attempt = RunAttempt.of(run, jobsByRun.getOrDefault(run.runId(), List.of()));
       attempts.addAll(
           PipelineRetries.split(attempt, failuresByRun.getOrDefault(run.runId(), List.of())));
     }
     return attempts;
   }
 
-  private WorkflowRunFact runRow(Attempt attempt) {
+  private WorkflowRunFact runRow(RunAttempt attempt) {
     WorkflowRun run = attempt.run();
     AttemptTimes times = new AttemptTimes(attempt, waits);
     return new WorkflowRunFact(

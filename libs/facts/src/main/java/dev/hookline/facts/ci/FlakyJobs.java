@@ -32,7 +32,7 @@ final class FlakyJobs {
   private final Map<JobInRun, Pass> lastPassInRun = new HashMap<>();
   private final Map<JobOnCommit, Pass> lastPassOnCommit = new HashMap<>();
 
-  FlakyJobs(List<Attempt> attempts) {
+  FlakyJobs(List<RunAttempt> attempts) {
     attempts.forEach(attempt -> attempt.jobs().forEach(job -> addIfPassed(attempt, job)));
   }
 
@@ -46,7 +46,7 @@ final class FlakyJobs {
         || repeats(lastPassOnCommit.get(onCommit(run, job)), job, failedAt);
   }
 
-  private void addIfPassed(Attempt attempt, WorkflowJob job) {
+  private void addIfPassed(RunAttempt attempt, WorkflowJob job) {
     Instant startedAt = job.startedAt();
     if (startedAt == null || !job.conclusion().equals("success")) {
       return;

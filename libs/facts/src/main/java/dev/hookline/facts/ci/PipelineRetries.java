@@ -24,7 +24,7 @@ final class PipelineRetries {
    *
    * @param failures the transitions of the whole run, in any order
    */
-  static List<Attempt> split(Attempt pipeline, List<WorkflowTransition> failures) {
+  static List<RunAttempt> split(RunAttempt pipeline, List<WorkflowTransition> failures) {
     WorkflowRun run = pipeline.run();
     List<WorkflowTransition> endings = new ArrayList<>();
     failures.stream()
@@ -37,13 +37,13 @@ final class PipelineRetries {
     }
     endings.add(newestState(run));
 
-    List<Attempt> attempts = new ArrayList<>();
+    List<RunAttempt> attempts = new ArrayList<>();
     List<WorkflowJob> remainingJobs = new ArrayList<>(pipeline.jobs());
     for (int i = 0; i < endings.size() - 1; i++) {
       WorkflowTransition failure = endings.get(i);
       if (wasRetried(failure, endings.get(i + 1), pipeline.jobs())) {
         List<WorkflowJob> jobs = startedBefore(failure.at(), remainingJobs).toList();
-        remainingJobs.removeIf(job -> Attempt.startedBefore(job, failure.at()));
+        remainingJobs.removeIf(job -> RunAttempt.startedBefore(job, failure.at()));
         attempts.add(nextAttempt(run, attempts, failure, jobs));
       }
     }
@@ -61,13 +61,13 @@ final class PipelineRetries {
         startedBefore(failure.at(), jobs).map(WorkflowJob::name).collect(Collectors.toSet());
     // The newest state of a running pipeline has the time at which its last job started.
     return startedBefore(nextEnding.at().plusMillis(1), jobs)
-        .filter(job -> !Attempt.startedBefore(job, failure.at()))
+        .filter(job -> !RunAttempt.startedBefore(job, failure.at()))
         .anyMatch(job -> earlierNames.contains(job.name()));
   }
 
-  private static Attempt nextAttempt(
+  private static RunAttempt nextAttempt(
       WorkflowRun run,
-      List<Attempt> earlierAttempts,
+      List<RunAttempt> earlierAttempts,
       WorkflowTransition ending,
       List<WorkflowJob> jobs) {
     boolean isRetry = !earlierAttempts.isEmpty();
@@ -78,7 +78,7 @@ final class PipelineRetries {
     // After a retry, GitLab's durations still include the jobs that were not repeated.
     Long queuedSeconds = isRetry ? null : run.queuedSeconds();
     Long runSeconds = isRetry && !jobs.isEmpty() ? null : ending.runSeconds();
-    return new Attempt(
+    return new RunAttempt(
         new WorkflowRun(
             run.origin(),
             run.repoId(),
@@ -122,6 +122,6 @@ final class PipelineRetries {
   }
 
   private static Stream<WorkflowJob> startedBefore(Instant time, List<WorkflowJob> jobs) {
-    return jobs.stream().filter(job -> Attempt.startedBefore(job, time));
+    return jobs.stream().filter(job -> RunAttempt.startedBefore(job, time));
   }
 }

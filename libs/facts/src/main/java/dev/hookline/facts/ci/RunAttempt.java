@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /** An attempt of a run, with the jobs that count for it. They include those of child pipelines. */
-record Attempt(WorkflowRun run, List<WorkflowJob> jobs) {
+record RunAttempt(WorkflowRun run, List<WorkflowJob> jobs) {
 
   /** The clocks of runs and jobs may differ by this much. */
   private static final long CLOCK_SKEW_SECONDS = 2;
@@ -15,9 +15,9 @@ record Attempt(WorkflowRun run, List<WorkflowJob> jobs) {
    * Selects the jobs that count. A skipped job has a start, but never had a runner. A re-run lists
    * the jobs that it did not repeat, with their times from the earlier attempt.
    */
-  static Attempt of(WorkflowRun run, List<WorkflowJob> listedJobs) {
+  static RunAttempt of(WorkflowRun run, List<WorkflowJob> listedJobs) {
     Instant earliestStart = run.startedAt().minusSeconds(CLOCK_SKEW_SECONDS);
-    return new Attempt(
+    return new RunAttempt(
         run,
         listedJobs.stream()
             .filter(job -> job.attempt() == run.attempt())
