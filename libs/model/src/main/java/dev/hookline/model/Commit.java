@@ -38,7 +38,7 @@ public record Commit(
     List<String> paths,
     List<String> parents,
     Mentions mentions)
-    implements ModelObject {
+    implements RepositoryObject {
   public Commit {
     sha = Limits.id(sha);
     branch = Limits.id(branch);

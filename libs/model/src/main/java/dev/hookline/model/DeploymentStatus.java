@@ -41,7 +41,7 @@ public record DeploymentStatus(
     @Nullable Instant pullRequestRunAt,
     String workflow,
     String job)
-    implements ModelObject {
+    implements RepositoryObject {
 
   public DeploymentStatus {
     deploymentId = Limits.id(deploymentId);

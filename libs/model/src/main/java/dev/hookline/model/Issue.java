@@ -49,7 +49,7 @@ public record Issue(
     String url,
     String resolution,
     List<String> components)
-    implements ModelObject {
+    implements RepositoryObject {
 
   public Issue {
     issueKey = Limits.text(issueKey);

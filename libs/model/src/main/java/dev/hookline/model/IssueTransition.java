@@ -26,7 +26,7 @@ public record IssueTransition(
     String fromName,
     String toName,
     String toCategory)
-    implements ModelObject {
+    implements RepositoryObject {
   /**
    * Marks a row that holds the first status of a new issue, with its category, instead of a change.
    */

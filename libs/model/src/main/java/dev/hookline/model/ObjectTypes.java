@@ -41,9 +41,14 @@ public final class ObjectTypes {
 
   /** Returns the type of an object. */
   public static ObjectType of(ModelObject object) {
-    ObjectType type = BY_CLASS.get(object.getClass());
+    return of(object.getClass());
+  }
+
+  /** Returns the type of a record. */
+  public static ObjectType of(Class<? extends ModelObject> record) {
+    ObjectType type = BY_CLASS.get(record);
     if (type == null) {
-      throw new IllegalArgumentException(object.getClass() + " is not listed in ObjectTypes");
+      throw new IllegalArgumentException(record + " is not listed in ObjectTypes");
     }
     return type;
   }

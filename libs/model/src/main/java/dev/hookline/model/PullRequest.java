@@ -56,7 +56,7 @@ public record PullRequest(
     String url,
     Mentions mentions,
     List<String> labels)
-    implements ModelObject {
+    implements RepositoryObject {
   public PullRequest {
     title = Limits.text(title);
     authorId = Limits.id(authorId);

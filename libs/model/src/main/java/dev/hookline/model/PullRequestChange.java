@@ -29,7 +29,7 @@ public record PullRequestChange(
     String headSha,
     String baseRef,
     String baseSha)
-    implements ModelObject {
+    implements RepositoryObject {
   private static final Set<String> TRANSITIONS =
       Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
 

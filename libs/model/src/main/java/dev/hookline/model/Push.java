@@ -33,7 +33,7 @@ public record Push(
     String pusherId,
     boolean pusherIsBot,
     long commitCount)
-    implements ModelObject {
+    implements RepositoryObject {
   public Push {
     ref = Limits.id(ref);
     beforeSha = Limits.id(beforeSha);

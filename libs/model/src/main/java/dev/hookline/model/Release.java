@@ -25,7 +25,7 @@ public record Release(
     Instant createdAt,
     Instant publishedAt,
     String url)
-    implements ModelObject {
+    implements RepositoryObject {
   public Release {
     tag = Limits.id(tag);
     ref = Limits.id(ref);

@@ -9,7 +9,7 @@ package dev.hookline.model;
  * @param defaultBranch default branch; empty if the newest event does not name it
  */
 public record Repository(Origin origin, long repoId, String name, String defaultBranch)
-    implements ModelObject {
+    implements RepositoryObject {
   public Repository {
     name = Limits.text(name);
     defaultBranch = Limits.id(defaultBranch);

@@ -32,7 +32,7 @@ public record Review(
     boolean isByOutsider,
     String state,
     boolean deleted)
-    implements ModelObject {
+    implements RepositoryObject {
 
   public Review {
     kind = Limits.text(kind);

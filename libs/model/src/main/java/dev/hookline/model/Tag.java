@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param pushedAt when the tag was first pushed to this commit
  */
 public record Tag(Origin origin, long repoId, String name, String sha, Instant pushedAt)
-    implements ModelObject {
+    implements RepositoryObject {
   public Tag {
     name = Limits.id(name);
     sha = Limits.id(sha);

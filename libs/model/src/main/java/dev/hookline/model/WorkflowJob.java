@@ -30,7 +30,7 @@ public record WorkflowJob(
     @Nullable Instant startedAt,
     @Nullable Instant completedAt,
     @Nullable Long queuedSeconds)
-    implements ModelObject {
+    implements RepositoryObject {
 
   public WorkflowJob {
     name = Limits.text(name);

@@ -40,7 +40,7 @@ public record WorkflowRun(
     @Nullable Long runSeconds,
     String url,
     long parentRunId)
-    implements ModelObject {
+    implements RepositoryObject {
 
   public WorkflowRun {
     workflow = Limits.text(workflow);

@@ -21,7 +21,7 @@ public record WorkflowTransition(
     String state,
     Instant at,
     @Nullable Long runSeconds)
-    implements ModelObject {
+    implements RepositoryObject {
 
   /** The job waits for an approval. */
   public static final String WAITING = "waiting";
