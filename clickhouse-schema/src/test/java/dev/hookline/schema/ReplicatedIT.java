@@ -113,6 +113,21 @@ class ReplicatedIT {
         .contains("'{replica}', version, is_deleted)", " replicated_deduplication_window = 0,");
   }
 
+  /** ClickHouse validates an ALTER before it finds that it cannot write to the table. */
+  @Test
+  void theNewSortingKeyOfTheProgressIsValidForAReplicatedTable() {
+    String alter =
+        statements().stream()
+            .filter(sql -> sql.startsWith("ALTER TABLE replicated.fact_progress"))
+            .findFirst()
+            .orElseThrow()
+            .replace("ON CLUSTER 'one'", "");
+
+    assertThatThrownBy(() -> run(alter)).hasMessageContaining("TABLE_IS_READ_ONLY");
+    assertThatThrownBy(() -> run(alter.replace("ORDER BY org", "ORDER BY current_at")))
+        .hasMessageContaining("BAD_ARGUMENTS");
+  }
+
   @Test
   void theSettingCannotBeSwitchedOnOrOffLater() {
     assertThatThrownBy(new Migrator(settings("plain", "one"))::migrate)

@@ -34,7 +34,7 @@ final class Backlog {
    * @param isUrgent false if the scope only waits to be compared, such as after a start
    */
   record Task(Scope scope, Instant since, ChangedIds ids, boolean isRerouted, boolean isUrgent) {
-    static Task compare(Scope scope, Instant since) {
+    static Task whole(Scope scope, Instant since) {
       return new Task(scope, since, ChangedIds.ALL, /* isRerouted= */ true, /* isUrgent= */ false);
     }
 
@@ -67,7 +67,7 @@ final class Backlog {
     this.nanoTime = nanoTime;
   }
 
-  private void add(Task task) {
+  synchronized void add(Task task) {
     waiting.merge(task.scope(), task, Task::plus);
   }
 
@@ -85,11 +85,9 @@ final class Backlog {
   /**
    * Takes a batch of small scopes, or one large scope. Each ends with {@link #done} or {@link
    * #retry}. Urgent scopes and the oldest scopes take turns.
-   *
-   * @param ignoresThrottle whether to take scopes that are throttled
    */
-  synchronized List<Task> take(boolean large, boolean ignoresThrottle) {
-    List<Task> batch = nextBatch(large, ignoresThrottle);
+  synchronized List<Task> take(boolean large) {
+    List<Task> batch = nextBatch(large);
     for (Task task : batch) {
       running.put(task.scope(), waiting.remove(task.scope()));
       regrouped.remove(task.scope());
@@ -102,12 +100,16 @@ final class Backlog {
   }
 
   synchronized boolean hasSmallBatch() {
-    return !nextBatch(/* large= */ false, /* ignoresThrottle= */ false).isEmpty();
+    return !nextBatch(/* large= */ false).isEmpty();
   }
 
   synchronized void done(Scope scope, long throttleNanos) {
     running.remove(scope);
     notBefore.put(scope, nanoTime.getAsLong() + throttleNanos);
+  }
+
+  synchronized void endThrottles() {
+    notBefore.clear();
   }
 
   /** Adds a running scope again, because a name that it looked up has changed meanwhile. */
@@ -117,7 +119,7 @@ final class Backlog {
 
   /** Puts a scope back as a large scope. If it fails again, it then delays no small scope. */
   synchronized void retry(Scope scope, Duration delay) {
-    add(Task.compare(scope, running.get(scope).since()));
+    add(Task.whole(scope, running.get(scope).since()));
     retried.add(scope);
     done(scope, delay.toNanos());
   }
@@ -129,13 +131,13 @@ final class Backlog {
         .reduce(polledAt, Timeline::min);
   }
 
-  private List<Task> nextBatch(boolean large, boolean ignoresThrottle) {
+  private List<Task> nextBatch(boolean large) {
     List<Task> batch = new ArrayList<>();
     long objects = 0;
     for (List<Task> group : candidates()) {
       long groupCost = group.stream().mapToLong(this::costOf).sum();
       if ((groupCost > MAX_BATCH_OBJECTS) == large
-          && group.stream().allMatch(task -> isReady(task.scope(), ignoresThrottle))) {
+          && group.stream().allMatch(task -> isReady(task.scope()))) {
         batch.addAll(group);
         objects += groupCost;
       }
@@ -160,9 +162,8 @@ final class Backlog {
     return retried.contains(task.scope()) ? MAX_BATCH_OBJECTS + 1 : cost.applyAsLong(task);
   }
 
-  private boolean isReady(Scope scope, boolean ignoresThrottle) {
+  private boolean isReady(Scope scope) {
     long now = nanoTime.getAsLong();
-    return !running.containsKey(scope)
-        && (ignoresThrottle || now - notBefore.getOrDefault(scope, now) >= 0);
+    return !running.containsKey(scope) && now - notBefore.getOrDefault(scope, now) >= 0;
   }
 }

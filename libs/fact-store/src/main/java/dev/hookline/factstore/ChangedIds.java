@@ -22,6 +22,7 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
       new ChangedIds(
           Map.of(), InputTable.ALL.stream().map(InputTable::group).collect(Collectors.toSet()));
 
+  /** The group overflows unless its ids, each in quotes, easily fit into one bound value. */
   static ChangedIds of(String group, Set<String> ids) {
     boolean fits =
         ids.size() <= MAX_IDS

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Makes and combines SQL conditions. Each condition keeps its bound values. */
 final class Conditions {
@@ -23,11 +22,17 @@ final class Conditions {
 
   private Conditions() {}
 
-  /** Puts a condition or subquery in the place of each {@code %s}. */
-  static Sql format(String template, Sql... parts) {
+  /** Like {@link String#formatted}. Each part is an {@link Sql}, an identifier or a constant. */
+  static Sql format(String template, Object... parts) {
     Map<String, String> parameters = new HashMap<>();
-    Stream.of(parts).forEach(part -> parameters.putAll(part.parameters()));
-    return new Sql(template.formatted(Stream.of(parts).map(Sql::text).toArray()), parameters);
+    Object[] texts = parts.clone();
+    for (int i = 0; i < parts.length; i++) {
+      if (parts[i] instanceof Sql sql) {
+        parameters.putAll(sql.parameters());
+        texts[i] = sql.text();
+      }
+    }
+    return new Sql(template.formatted(texts), parameters);
   }
 
   static Sql and(Sql first, Sql second) {
@@ -36,7 +41,7 @@ final class Conditions {
 
   static Sql union(List<Sql> queries) {
     String template = String.join(" UNION ALL ", Collections.nCopies(queries.size(), "(%s)"));
-    return format(template, queries.toArray(Sql[]::new));
+    return format(template, queries.toArray());
   }
 
   /** ClickHouse converts the values to the type of the column. */

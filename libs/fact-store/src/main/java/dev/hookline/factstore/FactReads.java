@@ -6,10 +6,10 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Tells a reader whether it saw only whole updates, as an update is not atomic across tables. Call
@@ -28,18 +28,13 @@ public record FactReads(ClickHouseClient clickHouse) {
       """;
 
   /** A paused writer's rows can arrive after the last mark of another writer. */
-  private static final String UNMARKED_ROWS =
-      FactTable.ALL.stream()
-          .map(
-              table ->
-                  "SELECT sum(bitXor(row_id, version)) FROM %s FINAL WHERE org = {org:String}"
-                      .formatted(table.name()))
-          .collect(
-              Collectors.joining(
-                  " UNION ALL ",
-                  "SELECT toInt64(sum(part)) AS difference FROM (SELECT toUInt64(bitNot(sum(checksum)) + 1) AS part"
-                      + " FROM fact_scopes FINAL WHERE org = {org:String} UNION ALL ",
-                  ")"));
+  private static final String MATCHES_MARKS =
+      """
+      SELECT sum(of_table) = (SELECT sum(checksum) FROM fact_scopes FINAL WHERE org = {org:String}) AS matches
+      FROM (%s)""";
+
+  private static final String CHECKSUM =
+      "SELECT sum(bitXor(row_id, version)) AS of_table FROM %s FINAL WHERE org = {org:String}";
 
   /** Returns whether a query names a table of facts, itself or through any views. */
   public boolean readsFacts(String sql) {
@@ -64,7 +59,7 @@ public record FactReads(ClickHouseClient clickHouse) {
 
   /** Returns the value for {@link #isConsistent}, or empty while an update is under way. */
   public OptionalLong begin(String org) {
-    JsonNode marks = row(MARKS, org);
+    JsonNode marks = row(Sql.of(MARKS), org);
     return marks.path("writing").asLong() > 0
         ? OptionalLong.empty()
         : OptionalLong.of(marks.path("versions").asLong());
@@ -72,12 +67,14 @@ public record FactReads(ClickHouseClient clickHouse) {
 
   /** Returns whether the facts are those of finished updates, and the same as at {@link #begin}. */
   public boolean isConsistent(String org, long begin) {
+    List<Sql> checksums =
+        FactTable.ALL.stream().map(table -> Conditions.format(CHECKSUM, table.name())).toList();
+    Sql query = Conditions.format(MATCHES_MARKS, Conditions.union(checksums));
     // In this order: a row that the query saw is either still there, or its repair has left a mark.
-    return row(UNMARKED_ROWS, org).path("difference").asLong() == 0
-        && begin(org).equals(OptionalLong.of(begin));
+    return row(query, org).path("matches").asBoolean() && begin(org).equals(OptionalLong.of(begin));
   }
 
-  private JsonNode row(String sql, String org) {
-    return clickHouse.query(Sql.of(sql).bind("org", org)).at("/data/0");
+  private JsonNode row(Sql sql, String org) {
+    return clickHouse.query(sql.bind("org", org)).at("/data/0");
   }
 }

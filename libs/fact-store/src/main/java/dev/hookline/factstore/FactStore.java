@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,13 +94,13 @@ public final class FactStore {
    */
   public static List<Mismatch> differences(ClickHouseClient clickHouse) {
     FactStore store = new FactStore(clickHouse);
-    store.advance(store.log.position());
+    store.poll();
     List<Mismatch> mismatches = new ArrayList<>();
     Map<Scope, String> errors = new HashMap<>();
     for (Organisation organisation : store.organisations.values()) {
       organisation.plan(store.position.time());
       for (boolean large : List.of(false, true)) {
-        Stream.generate(() -> organisation.backlog.take(large, /* ignoresThrottle= */ true))
+        Stream.generate(() -> organisation.backlog.take(large))
             .takeWhile(batch -> !batch.isEmpty())
             .forEach(batch -> noteErrors(store.audit(organisation, batch, mismatches), errors));
       }
@@ -119,7 +118,7 @@ public final class FactStore {
   public List<Mismatch> differences(List<Scope> scopes) {
     List<Mismatch> mismatches = new ArrayList<>();
     for (Scope scope : scopes) {
-      List<Task> batch = List.of(Task.compare(scope, Instant.EPOCH));
+      List<Task> batch = List.of(Task.whole(scope, Instant.EPOCH));
       audit(organisations.get(scope.org()), batch, mismatches);
     }
     return mismatches;
@@ -144,7 +143,7 @@ public final class FactStore {
       for (Organisation organisation : organisations.values()) {
         try {
           organisation.plan(position.time());
-          writeBatch(organisation, /* large= */ false, /* ignoresThrottle= */ false);
+          writeBatch(organisation, /* large= */ false);
         } catch (ClickHouseException e) {
           failure = e;
         }
@@ -159,7 +158,7 @@ public final class FactStore {
   /** Updates one large scope of each organisation, unless that scope is throttled. */
   public void updateLarge() {
     for (Organisation organisation : organisations.values()) {
-      writeBatch(organisation, /* large= */ true, /* ignoresThrottle= */ false);
+      writeBatch(organisation, /* large= */ true);
     }
   }
 
@@ -173,12 +172,10 @@ public final class FactStore {
     poll();
     for (Organisation organisation : organisations.values()) {
       organisation.plan(position.time());
-      boolean hasBatches = true;
-      while (hasBatches) {
-        hasBatches =
-            writeBatch(organisation, /* large= */ false, /* ignoresThrottle= */ true)
-                || writeBatch(organisation, /* large= */ true, /* ignoresThrottle= */ true);
-      }
+      do {
+        organisation.backlog.endThrottles();
+      } while (writeBatch(organisation, /* large= */ false)
+          || writeBatch(organisation, /* large= */ true));
     }
     hasWorked.set(true);
     publish();
@@ -188,21 +185,21 @@ public final class FactStore {
   /** Without inserts, a poll costs one query of ClickHouse's metadata. */
   private void poll() {
     Position next = log.position();
-    log.awaitEarlier(position, next);
-    advance(next);
-  }
-
-  private void advance(Position next) {
     boolean continues = next.continues(position);
     Position from = continues ? position : Position.START;
-    // From the start, the store's own scopes count too: their objects may be gone.
-    Set<Scope> written = log.writtenByOthers(from, next, continues ? writer : ~writer);
+    if (!continues) {
+      // The objects of the store's own facts may be gone. So these count as another writer's facts.
+      writer = RANDOM.nextLong();
+    }
+    List<Scope> stale = log.staleScopes(from, next, writer);
     List<InsertedRows> inserted = log.objects(from, next);
+    List<String> withNewCatalog = log.catalogs(from, next);
     if (!continues) {
       organisations.values().forEach(Organisation::reset);
     }
+    stale.forEach(scope -> organisation(scope.org()).addStale(scope));
     inserted.forEach(rows -> organisation(rows.org()).add(rows));
-    written.forEach(scope -> organisation(scope.org()).addWrittenByOthers(scope));
+    withNewCatalog.forEach(org -> organisation(org).addCatalog());
     position = next;
   }
 
@@ -214,8 +211,8 @@ public final class FactStore {
   }
 
   /** Returns false if no batch was ready. */
-  private boolean writeBatch(Organisation organisation, boolean large, boolean ignoresThrottle) {
-    List<Task> batch = organisation.backlog.take(large, ignoresThrottle);
+  private boolean writeBatch(Organisation organisation, boolean large) {
+    List<Task> batch = organisation.backlog.take(large);
     if (batch.isEmpty()) {
       return false;
     }

@@ -75,14 +75,13 @@ record InputTable<T extends ModelObject>(
     return ALL.stream().filter(table -> table.type == type).findFirst().orElseThrow();
   }
 
+  static InputTable<?> named(String name) {
+    return ALL.stream().filter(table -> table.name.equals(name)).findFirst().orElseThrow();
+  }
+
   private static <T extends ModelObject> InputTable<T> table(
       Class<T> type, String idColumn, Function<T, ?> id) {
-    String name =
-        ObjectTypes.all().stream()
-            .filter(known -> known.type() == type)
-            .findAny()
-            .orElseThrow()
-            .table();
+    String name = ObjectTypes.of(type).table();
     return new InputTable<>(type, name, name, idColumn, id);
   }
 

@@ -1,7 +1,6 @@
 package dev.hookline.factstore;
 
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.issue.IssueFacts;
 import dev.hookline.facts.issue.StatusCategories;
 import dev.hookline.facts.scope.RepositoryKey;
@@ -18,9 +17,11 @@ final class IssueScopes {
 
   /** The issues of one project, or some of them. */
   record Project(List<Issue> issues, List<IssueTransition> transitions) {
-    Rules rules(Catalog catalog, String name, StatusCategories categories) {
+    Rules rules(Scope scope, Organisation.Context context, StatusCategories categories) {
+      String name = context.router().nameOf(scope.repository());
       return facts -> {
-        IssueFacts rows = IssueFacts.compute(catalog, name, issues, transitions, categories);
+        IssueFacts rows =
+            IssueFacts.compute(context.catalog(), name, issues, transitions, categories);
         rows.issues().forEach(facts);
         rows.transitions().forEach(facts);
       };

@@ -37,10 +37,9 @@ final class ObjectReader {
 
   /** Returns a query for some columns of the objects that meet a condition. */
   Sql select(String columns, Class<? extends ModelObject> type, Sql condition) {
-    String select =
-        "SELECT %s FROM %s FINAL WHERE org = {org:String} AND (%%s)"
-            .formatted(columns, InputTable.of(type).name());
-    return Conditions.format(select, condition).bind("org", org);
+    String query = "SELECT %s FROM %s FINAL WHERE org = {org:String} AND (%s)";
+    return Conditions.format(query, columns, InputTable.of(type).name(), condition)
+        .bind("org", org);
   }
 
   <T extends ModelObject> List<T> read(Class<T> type, Sql condition) {

@@ -9,6 +9,7 @@ import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.facts.scope.ScopeRouter;
 import dev.hookline.factstore.Backlog.Task;
 import dev.hookline.factstore.InsertLog.InsertedRows;
+import dev.hookline.model.Repository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the inserts of one organisation into tasks for its scopes. One thread calls {@link #add}
- * and {@link #plan}. Any thread may read.
+ * Turns the inserts of one organisation into tasks for its scopes. One thread adds inserts and
+ * calls {@link #plan}. Any thread may read.
  */
 final class Organisation {
 
@@ -38,7 +40,7 @@ final class Organisation {
 
   final Backlog backlog = new Backlog(this::cost, System::nanoTime);
 
-  /** Those of each scope of issues, from its last full computation. */
+  /** The categories of each scope of issues, from its last full computation. */
   final Map<Scope, StatusCategories> statusCategories = new ConcurrentHashMap<>();
 
   /** Why scopes do not fit the heap. They are not loaded again until a start or a new catalog. */
@@ -49,16 +51,25 @@ final class Organisation {
   private final ScopeCache cache;
   private final long incrementalFrom;
   private final List<InsertedRows> inserted = new ArrayList<>();
-  private final Set<Scope> writtenByOthers = new HashSet<>();
+
+  /** The last scope of each repository, to notice when scopes are regrouped. */
   private final Map<RepositoryKey, Scope> deliveryScopes = new HashMap<>();
+
+  /** Like {@link #sizes}, for each repository of the delivery scopes. */
   private final Map<RepositoryKey, Long> deliveryRows = new HashMap<>();
 
   /** The rows that were inserted for each scope. That is at least the number of its objects. */
   private final Map<Scope, Long> sizes = new ConcurrentHashMap<>();
 
+  /** The objects that the router has. */
   private ObjectCache shared = new ObjectCache();
+
   private volatile Context context;
+
+  /** True from a start or a {@link #reset} until all scopes have a task. */
   private boolean comparesAll = true;
+
+  private boolean hasNewCatalog;
   private Instant plannedUntil;
 
   /** The organisation has no inserts before {@code since}. */
@@ -74,6 +85,7 @@ final class Organisation {
     this.cache = cache;
     this.incrementalFrom = incrementalFrom;
     this.context = new Context(Catalog.DEFAULT, new ScopeRouter(org, Catalog.DEFAULT), null);
+    sizes.put(new Scope(org, Scope.TEAMS), 0L);
   }
 
   /** Forgets what it has read, because rows may have vanished. All rows must be added again. */
@@ -86,31 +98,35 @@ final class Organisation {
 
   void add(InsertedRows rows) {
     inserted.add(rows);
-    if (rows.isOfDelivery()) {
+    if (isOfDelivery(rows.table())) {
       deliveryRows.putIfAbsent(rows.repository(), 0L);
     }
   }
 
-  void addWrittenByOthers(Scope scope) {
-    writtenByOthers.add(scope);
+  void addCatalog() {
+    hasNewCatalog = true;
+  }
+
+  void addStale(Scope scope) {
     // A scope without objects that fails now must also be compared after the next catalog.
     sizes.putIfAbsent(scope, 0L);
+    // Otherwise the scope's task must wait for the new router.
+    if (!comparesAll) {
+      backlog.add(wholeTask(scope));
+    }
   }
 
   /** Adds the tasks for all inserts so far. If ClickHouse fails, the next call adds them. */
   void plan(Instant polledAt) {
-    if (comparesAll || !inserted.isEmpty()) {
+    if (comparesAll || hasNewCatalog || !inserted.isEmpty()) {
       List<Task> tasks = new ArrayList<>();
-      boolean hasCatalog =
-          inserted.stream().anyMatch(rows -> rows.table().equals(InsertLog.CATALOGS));
-      route(comparesAll || hasCatalog || context.error() != null, tasks);
+      route(comparesAll || hasNewCatalog || context.error() != null, tasks);
       inserted.forEach(rows -> addTasks(rows, tasks));
       backlog.addAll(tasks, updateDeliveryScopes(tasks));
       inserted.clear();
       comparesAll = false;
+      hasNewCatalog = false;
     }
-    backlog.addAll(writtenByOthers.stream().map(this::compare).toList(), Set.of());
-    writtenByOthers.clear();
     plannedUntil = polledAt;
   }
 
@@ -131,7 +147,7 @@ final class Organisation {
     return size(scope) > Backlog.MAX_BATCH_OBJECTS;
   }
 
-  /** Returns whether a scope is so big that an event should not read all its objects. */
+  /** Returns whether a scope has so many objects that an event should not read them all. */
   boolean isIncremental(Scope scope) {
     return size(scope) >= incrementalFrom;
   }
@@ -162,11 +178,13 @@ final class Organisation {
       ObjectReader reader = new ObjectReader(clickHouse, org, heap);
       ObjectCache.Delta delta =
           objects.refresh(reader, Selections.shared(reader, catalog, ids), ids);
+      Map<RepositoryKey, String> previousNames = namesIn(delta, previous.router());
       ScopeRouter.Changed changed =
           router.apply(delta.removed(), delta.added(), deliveryRows.keySet());
       shared = objects;
       context = new Context(catalog, router, null);
       addTasks(changed, fromNothing, tasks);
+      previousNames.forEach((key, name) -> addTasksIfRenamed(key, name, tasks));
     } catch (ClickHouseException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -174,25 +192,28 @@ final class Organisation {
     }
     if (fromNothing || context.error() != null) {
       tooLarge.clear();
-      tasks.add(compare(new Scope(org, Scope.TEAMS)));
       sizes.keySet().stream()
           .filter(scope -> comparesAll || dependsOnChange(scope, previous))
-          .forEach(scope -> tasks.add(compare(scope)));
+          .forEach(scope -> tasks.add(wholeTask(scope)));
     }
   }
 
-  /** Returns whether a new context may change the facts of a scope. */
+  private static Map<RepositoryKey, String> namesIn(ObjectCache.Delta delta, ScopeRouter router) {
+    return Stream.concat(delta.removed().stream(), delta.added().stream())
+        .filter(Repository.class::isInstance)
+        .map(RepositoryKey::of)
+        .distinct()
+        .collect(Collectors.toMap(key -> key, router::nameOf));
+  }
+
+  /** Returns whether a new context may change the facts of a scope that keeps its name. */
   private boolean dependsOnChange(Scope scope, Context previous) {
-    if (previous.error() != null || context.error() != null || scope.is(Scope.DELIVERY)) {
+    if (previous.error() != null || context.error() != null) {
       return true;
     }
-    return (scope.is(Scope.CI) || scope.is(Scope.ISSUES))
-        && (!previous
-                .router()
-                .nameOf(scope.repository())
-                .equals(context.router().nameOf(scope.repository()))
-            || (scope.is(Scope.ISSUES)
-                && !previous.catalog().issues().equals(context.catalog().issues())));
+    return scope.is(Scope.ISSUES)
+        ? !previous.catalog().issues().equals(context.catalog().issues())
+        : !scope.is(Scope.CI);
   }
 
   private void addTasks(ScopeRouter.Changed changed, boolean fromNothing, List<Task> tasks) {
@@ -203,30 +224,39 @@ final class Organisation {
     }
     for (Scope scope : scopes) {
       sizes.putIfAbsent(scope, 0L);
-      tasks.add(fromNothing ? compare(scope) : Task.rerouted(scope, plannedUntil));
+      tasks.add(fromNothing ? wholeTask(scope) : Task.rerouted(scope, plannedUntil));
     }
-    // The name is in each row, and decides which workflows deploy.
-    for (RepositoryKey key : fromNothing ? Set.<RepositoryKey>of() : changed.renamed()) {
+  }
+
+  /** The name is in each row, and decides which workflows deploy. */
+  private void addTasksIfRenamed(RepositoryKey key, String previousName, List<Task> tasks) {
+    if (!context.router().nameOf(key).equals(previousName)) {
       Stream.of(Scope.of(org, Scope.CI, key), Scope.of(org, Scope.ISSUES, key), deliveryScope(key))
           .filter(sizes::containsKey)
-          .forEach(scope -> tasks.add(compare(scope)));
+          .forEach(scope -> tasks.add(wholeTask(scope)));
     }
   }
 
   private void addTasks(InsertedRows rows, List<Task> tasks) {
     RepositoryKey key = rows.repository();
-    boolean isOfCi = rows.group().equals(InputTable.RUNS);
-    if (isOfCi || rows.group().equals(InputTable.ISSUES)) {
+    boolean isOfCi = rows.table().group().equals(InputTable.RUNS);
+    if (isOfCi || rows.table().group().equals(InputTable.ISSUES)) {
       Scope scope = Scope.of(org, isOfCi ? Scope.CI : Scope.ISSUES, key);
       sizes.merge(scope, rows.rows(), Long::sum);
-      tasks.add(rows.table().equals(InsertLog.MOVED_ISSUES) ? compare(scope) : update(scope, rows));
+      tasks.add(taskFor(scope, rows));
     }
-    if (rows.isOfDelivery() && (!isOfCi || !context.router().deployingWorkflows(key).isEmpty())) {
+    if (isOfDelivery(rows.table())
+        && (!isOfCi || !context.router().deployingWorkflows(key).isEmpty())) {
       // Most jobs are of workflows that do not deploy.
-      boolean counts = !isOfCi || rows.table().equals(InputTable.RUNS);
+      boolean counts = !isOfCi || rows.table().name().equals(InputTable.RUNS);
       deliveryRows.merge(key, counts ? rows.rows() : 0, Long::sum);
-      tasks.add(update(deliveryScope(key), rows));
+      tasks.add(taskFor(deliveryScope(key), rows));
     }
+  }
+
+  /** Returns whether a repository's delivery scope may need the rows of a table. */
+  private static boolean isOfDelivery(InputTable<?> table) {
+    return table.group().equals(InputTable.RUNS) || InputTable.DELIVERY.contains(table);
   }
 
   /** Sums up the size of each delivery scope with a task, and returns those that were regrouped. */
@@ -246,7 +276,7 @@ final class Organisation {
         sizes.put(scope, size);
       }
     }
-    regrouped.forEach(scope -> tasks.add(compare(scope)));
+    regrouped.forEach(scope -> tasks.add(wholeTask(scope)));
     return regrouped;
   }
 
@@ -254,13 +284,13 @@ final class Organisation {
     return new Scope(org, Scope.DELIVERY + context.router().scopeOf(key));
   }
 
-  private Task update(Scope scope, InsertedRows rows) {
+  private Task taskFor(Scope scope, InsertedRows rows) {
     return comparesAll
-        ? compare(scope)
+        ? wholeTask(scope)
         : new Task(scope, plannedUntil, rows.ids(), /* isRerouted= */ false, /* isUrgent= */ true);
   }
 
-  private Task compare(Scope scope) {
-    return Task.compare(scope, plannedUntil);
+  private Task wholeTask(Scope scope) {
+    return Task.whole(scope, plannedUntil);
   }
 }

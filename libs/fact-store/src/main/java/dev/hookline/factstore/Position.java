@@ -3,77 +3,122 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How far the tables were written at a time of ClickHouse's clock.
+ * Which inserts were visible at a time of ClickHouse's clock.
+ *
+ * <p>Each insert has a block number, and a part has all inserts from its first to its last block.
+ * The highest number alone would not do: on a replicated table, a lower number can appear later.
  *
  * @param serverStart in epoch seconds
  */
-record Position(Instant time, long serverStart, Map<String, Blocks> tables) {
+record Position(Instant time, long serverStart, Map<String, Table> tables) {
 
   static final Position START = new Position(Instant.EPOCH, 0, Map.of());
 
   /** The start is computed from two values in whole seconds. */
   private static final int MAX_START_JITTER_SECONDS = 2;
 
+  private static final long NO_BLOCK = Long.MAX_VALUE;
+
+  /** The name of a part, such as all_3_9_1, has its last block. So older parts are not read. */
+  private static final String NEW_ROWS =
+      """
+      %1$s WHERE toInt64(splitByChar('_', _part)[3]) >= {%1$s_first:Int64} AND _block_number >= {%1$s_first:Int64}
+          AND NOT arrayExists(part -> _block_number BETWEEN part[1] AND part[2], {%1$s_seen:Array(Array(Int64))})""";
+
+  record Part(long firstBlock, long lastBlock) {}
+
   /**
-   * The newest insert of a table, a hash of its mutations, and its oldest insert. Each insert is
-   * its block number plus 1, because a replicated table starts at 0.
+   * The state of one table.
    *
-   * @param sweeps the first block that each finished sweep of an erasure changed, by mutation
+   * @param parts sorted by their blocks
+   * @param mutations a hash of its mutations, except for the sweeps of erasures
+   * @param sweeps the first block that each finished sweep changed, by mutation
    */
-  record Blocks(long newest, String mutations, long oldest, Map<String, Long> sweeps) {
-    static final Blocks NONE = new Blocks(0, "0", 0, Map.of());
+  record Table(List<Part> parts, long mutations, Map<String, Long> sweeps) {
+    static final Table EMPTY = new Table(List.of(), 0, Map.of());
 
-    boolean continues(Blocks earlier) {
-      return newest >= earlier.newest
-          && mutations.equals(earlier.mutations)
-          && (earlier.oldest == 0 || oldest <= earlier.oldest);
+    boolean continues(Table earlier) {
+      return mutations == earlier.mutations
+          && firstBlock() <= earlier.firstBlock()
+          && lastBlock() >= earlier.lastBlock();
     }
-  }
 
-  boolean isAhead(Position earlier, String table) {
-    return blocks(table).newest() > earlier.blocks(table).newest();
+    /** Returns the lowest block that the table did not have earlier, or {@link #NO_BLOCK}. */
+    long firstNewBlock(Table earlier) {
+      for (Part part : parts) {
+        long block = part.firstBlock();
+        for (Part seen : earlier.parts) {
+          if (seen.firstBlock() <= block && block <= seen.lastBlock()) {
+            block = seen.lastBlock() + 1;
+          }
+        }
+        if (block <= part.lastBlock()) {
+          return block;
+        }
+      }
+      return NO_BLOCK;
+    }
+
+    Table beforeSweepsOf(Table later) {
+      Map<String, Long> newSweeps = new HashMap<>(later.sweeps);
+      newSweeps.keySet().removeAll(sweeps.keySet());
+      long lastUnchanged = newSweeps.values().stream().reduce(NO_BLOCK, Math::min) - 1;
+      List<Part> unchanged =
+          parts.stream()
+              .map(part -> new Part(part.firstBlock(), Math.min(part.lastBlock(), lastUnchanged)))
+              .toList();
+      return new Table(unchanged, mutations, sweeps);
+    }
+
+    private long firstBlock() {
+      return parts.isEmpty() ? NO_BLOCK : parts.get(0).firstBlock();
+    }
+
+    private long lastBlock() {
+      return parts.isEmpty() ? -1 : parts.get(parts.size() - 1).lastBlock();
+    }
   }
 
   /** Returns false if rows may have vanished: by a mutation, a truncation, or a crash. */
   boolean continues(Position earlier) {
     return Math.abs(serverStart - earlier.serverStart) <= MAX_START_JITTER_SECONDS
         && Stream.concat(tables.keySet().stream(), earlier.tables.keySet().stream())
-            .allMatch(table -> blocks(table).continues(earlier.blocks(table)));
+            .allMatch(name -> table(name).continues(earlier.table(name)));
   }
 
-  /** Goes back to the first rows that a later sweep has changed. They then count as inserted. */
+  /** Forgets the blocks that a later sweep has changed. Their rows then count as inserted. */
   Position beforeSweepsOf(Position later) {
-    Map<String, Blocks> rewound = new HashMap<>();
-    tables.forEach(
-        (table, blocks) -> {
-          Map<String, Long> sweeps = new HashMap<>(later.blocks(table).sweeps());
-          sweeps.keySet().removeAll(blocks.sweeps().keySet());
-          long newest = sweeps.values().stream().reduce(blocks.newest(), Math::min);
-          rewound.put(table, new Blocks(newest, blocks.mutations(), blocks.oldest(), Map.of()));
-        });
-    return new Position(time, serverStart, rewound);
+    Map<String, Table> unchanged = new HashMap<>(tables);
+    unchanged.replaceAll((name, table) -> table.beforeSweepsOf(later.table(name)));
+    return new Position(time, serverStart, unchanged);
+  }
+
+  boolean hasNewRows(Position earlier, String name) {
+    return table(name).firstNewBlock(earlier.table(name)) != NO_BLOCK;
   }
 
   /**
-   * Returns SQL for "the rows of a table that were inserted later", to follow {@code FROM}.
-   *
-   * <p>The name of a part, such as all_3_9_1, has its last block. So older parts are not read.
-   * There is no upper bound, because a merge may already have replaced a row by a later row.
+   * Returns SQL for the new rows of a table, to follow {@code FROM}. It includes rows after this
+   * position, because a merge may already have replaced a new row by such a row.
    */
-  Sql laterRows(String table) {
-    return Sql.of(
-            """
-            %1$s WHERE toInt64(splitByChar('_', _part)[3]) >= {%1$s_block:Int64}
-                AND _block_number >= {%1$s_block:Int64}"""
-                .formatted(table))
-        .bind(table + "_block", blocks(table).newest());
+  Sql newRows(Position earlier, String name) {
+    long firstNewBlock = table(name).firstNewBlock(earlier.table(name));
+    List<List<Long>> seen =
+        earlier.table(name).parts().stream()
+            .filter(part -> part.lastBlock() > firstNewBlock)
+            .map(part -> List.of(part.firstBlock(), part.lastBlock()))
+            .toList();
+    return Sql.of(NEW_ROWS.formatted(name))
+        .bind(name + "_first", firstNewBlock)
+        .bind(name + "_seen", seen);
   }
 
-  private Blocks blocks(String table) {
-    return tables.getOrDefault(table, Blocks.NONE);
+  private Table table(String name) {
+    return tables.getOrDefault(name, Table.EMPTY);
   }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What {@code fact_scopes} says about the scopes of one update. Read it before the objects.
@@ -18,6 +19,10 @@ import java.util.Set;
 record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWithRows) {
 
   static final String TABLE = "fact_scopes";
+
+  /** All tables that an update writes. */
+  static final List<String> FACT_TABLES =
+      Stream.concat(Stream.of(TABLE), FactTable.ALL.stream().map(FactTable::name)).toList();
 
   /**
    * The state of a scope.
@@ -50,7 +55,7 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
     Sql condition = condition(scopes);
     // The stored versions count too, as the clock may have been set back.
     List<Sql> maxima = new ArrayList<>(List.of(NOW));
-    for (String table : InsertLog.FACT_TABLES) {
+    for (String table : FACT_TABLES) {
       String query = "SELECT '%1$s', max(version) FROM %1$s WHERE %%s".formatted(table);
       maxima.add(Conditions.format(query, condition));
     }

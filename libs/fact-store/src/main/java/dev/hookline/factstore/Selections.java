@@ -39,14 +39,10 @@ final class Selections {
               word -> positionCaseInsensitiveUTF8(concat(type, ' ', arrayStringConcat(labels, ' ')), word) > 0,
               {words:Array(String)})""");
 
-  /** For each type, the column with the id of the deployment that it may be. */
-  private static final Map<Class<? extends ModelObject>, String> DEPLOYMENT_IDS =
-      Map.of(
-          DeploymentStatus.class, "deployment_id",
-          WorkflowRun.class, "run_id",
-          Release.class, "id",
-          Tag.class, "name",
-          PullRequest.class, "number");
+  /** The types whose {@link InputTable#idColumn id} may be the id of a deployment. */
+  private static final List<Class<? extends ModelObject>> DEPLOYMENT_TYPES =
+      List.of(
+          DeploymentStatus.class, WorkflowRun.class, Release.class, Tag.class, PullRequest.class);
 
   private Selections() {}
 
@@ -89,11 +85,11 @@ final class Selections {
     conditions.put(IssueTransition.class, IssueScopes.transitionsOf(reader, changedIncidents));
     List<String> corrected = correctedIds(catalog);
     if (!corrected.isEmpty()) {
-      DEPLOYMENT_IDS.forEach(
-          (type, column) -> {
-            Sql isCorrected = Sql.of("toString(%s) IN {corrected:Array(String)}".formatted(column));
-            conditions.put(type, isCorrected.bind("corrected", corrected));
-          });
+      for (Class<? extends ModelObject> type : DEPLOYMENT_TYPES) {
+        String column = InputTable.of(type).idColumn();
+        Sql isCorrected = Conditions.format("toString(%s) IN {corrected:Array(String)}", column);
+        conditions.put(type, isCorrected.bind("corrected", corrected));
+      }
     }
     return conditions;
   }

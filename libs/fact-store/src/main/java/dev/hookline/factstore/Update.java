@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Computes a batch of one organisation's scopes, and finds the rows that differ from the tables.
  *
- * <p>Most scopes are read whole, with one query for each table. A big scope is updated alone: a
- * delivery scope from the cache, and a scope of CI or issues only for its changed objects.
+ * <p>Most scopes are read whole, with one query for each table. An {@link
+ * Organisation#isIncremental incremental} scope is updated alone: a delivery scope from the cache,
+ * and a scope of CI or issues only for its changed objects.
  */
 final class Update {
 
@@ -52,6 +53,7 @@ final class Update {
    * What the updates of one thread share.
    *
    * @param beforeScope runs before the rules of each scope, and before each incremental update
+   * @param isLarge whether the update may read a large scope whole, and use all of the heap
    * @param isAudit whether the update only compares, and so must leave nothing in memory
    */
   record Environment(
@@ -145,7 +147,7 @@ final class Update {
                     if (!environment.isAudit()) {
                       organisation.statusCategories.put(scope, categories);
                     }
-                    rules.put(scope, issueRules(scope, project, categories));
+                    rules.put(scope, project.rules(scope, context, categories));
                   });
       default -> {}
     }
@@ -153,25 +155,20 @@ final class Update {
   }
 
   private Map<Scope, Rules> loadDelivery(List<Scope> scopes, ObjectReader reader) {
-    Map<Scope, DeliveryScope> snapshots = new HashMap<>();
-    scopes.forEach(scope -> snapshots.put(scope, context.router().scope(scope.key())));
-    Map<RepositoryKey, List<ModelObject>> byRepository = new HashMap<>();
-    for (DeliveryScope snapshot : snapshots.values()) {
-      snapshot.repositories().forEach(key -> byRepository.put(key, new ArrayList<>()));
+    Map<Scope, Rules> rules = new HashMap<>();
+    Map<RepositoryKey, List<ModelObject>> objectsOfScope = new HashMap<>();
+    for (Scope scope : scopes) {
+      DeliveryScope snapshot = context.router().scope(scope.key());
+      List<ModelObject> objects = new ArrayList<>();
+      snapshot.repositories().forEach(key -> objectsOfScope.put(key, objects));
+      rules.put(scope, facts -> deliver(scope, snapshot, objects, new DeliveryMemo(), facts));
     }
-    Selections.ofRepositories(reader, context.router(), byRepository.keySet(), ChangedIds.ALL)
+    Selections.ofRepositories(reader, context.router(), objectsOfScope.keySet(), ChangedIds.ALL)
         .forEach(
             (type, condition) ->
                 reader
-                    .byRepository(type, condition)
-                    .forEach((key, objects) -> byRepository.get(key).addAll(objects)));
-    Map<Scope, Rules> rules = new HashMap<>();
-    snapshots.forEach(
-        (scope, snapshot) -> {
-          List<ModelObject> objects = new ArrayList<>();
-          snapshot.repositories().forEach(key -> objects.addAll(byRepository.get(key)));
-          rules.put(scope, facts -> deliver(scope, snapshot, objects, new DeliveryMemo(), facts));
-        });
+                    .read(type, condition)
+                    .forEach(object -> objectsOfScope.get(RepositoryKey.of(object)).add(object)));
     return rules;
   }
 
@@ -239,7 +236,7 @@ final class Update {
       if (categories == null || !categories.agreeWith(project.issues(), project.transitions())) {
         return;
       }
-      rules = issueRules(scope, project, categories);
+      rules = project.rules(scope, context, categories);
     }
     environment.beforeScope().accept("part of " + scope.kind());
     StoredRows rows = readRows(scope, part, heap);
@@ -252,11 +249,6 @@ final class Update {
 
   private Reservation reserve() {
     return environment.cache().reserve(environment.isLarge());
-  }
-
-  private Rules issueRules(Scope scope, IssueScopes.Project project, StatusCategories categories) {
-    return project.rules(
-        context.catalog(), context.router().nameOf(scope.repository()), categories);
   }
 
   private void deliver(
@@ -287,6 +279,7 @@ final class Update {
     }
   }
 
+  /** Scopes that do not fit get no result, unless they would not fit as large scopes either. */
   private void withHeap(List<Scope> scopes, Consumer<Reservation> action) {
     try (Reservation heap = reserve()) {
       action.accept(heap);

@@ -37,7 +37,7 @@ class BacklogTest {
   @Test
   void regroupedScopesAreInOneBatch() {
     backlog.addAll(
-        List.of(Task.compare(SMALL, at(1)), Task.compare(LARGE, at(1))), Set.of(SMALL, LARGE));
+        List.of(Task.whole(SMALL, at(1)), Task.whole(LARGE, at(1))), Set.of(SMALL, LARGE));
 
     assertThat(take(false)).isEmpty();
     assertThat(take(true)).containsExactlyInAnyOrder(SMALL, LARGE);
@@ -58,11 +58,11 @@ class BacklogTest {
   }
 
   private void add(Scope scope, long second) {
-    backlog.addAll(List.of(Task.compare(scope, at(second))), Set.of());
+    backlog.add(Task.whole(scope, at(second)));
   }
 
   private List<Scope> take(boolean large) {
-    return backlog.take(large, false).stream().map(Task::scope).toList();
+    return backlog.take(large).stream().map(Task::scope).toList();
   }
 
   private static Instant at(long second) {

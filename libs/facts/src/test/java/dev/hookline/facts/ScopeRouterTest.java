@@ -50,7 +50,6 @@ class ScopeRouterTest {
         Store fresh = new Store();
         fresh.put(store.objects);
         assertThat(store.facts).as("seed %d, step %d", seed, step).isEqualTo(fresh.facts);
-        assertThat(store.names).as("seed %d, step %d", seed, step).isEqualTo(fresh.names);
       }
     }
   }
@@ -134,7 +133,6 @@ class ScopeRouterTest {
     final ScopeRouter router = new ScopeRouter("acme", RandomOrganisation.CATALOG);
     final Map<String, ModelObject> objects = new HashMap<>();
     final Map<String, Set<Fact>> facts = new HashMap<>();
-    final Map<RepositoryKey, String> names = new HashMap<>();
 
     Set<String> put(Map<String, ModelObject> added) {
       List<ModelObject> removed = new ArrayList<>();
@@ -154,9 +152,7 @@ class ScopeRouterTest {
       if (changed.people()) {
         facts.put("people", Set.copyOf(PeopleFacts.compute("acme", router.people())));
       }
-      changed.renamed().forEach(key -> names.put(key, router.nameOf(key)));
       facts.values().removeIf(Set::isEmpty);
-      names.values().removeIf(String::isEmpty);
       return changed.scopes();
     }
   }

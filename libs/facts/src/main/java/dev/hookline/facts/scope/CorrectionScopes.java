@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * correction is dropped here if its name occurs in several scopes. An incident may also be caused
  * by a deployment of another scope. The incident then moves to that scope.
  */
-public final class CorrectionScopes {
+final class CorrectionScopes {
 
   private final Catalog catalog;
   private final ServiceDirectory directory;
@@ -52,7 +52,7 @@ public final class CorrectionScopes {
    * @param objects the organisation's incidents and reports, and each other object whose id is the
    *     name of a corrected deployment. Further objects are ignored.
    */
-  public CorrectionScopes(ServiceDirectory directory, Collection<ModelObject> objects) {
+  CorrectionScopes(ServiceDirectory directory, Collection<ModelObject> objects) {
     this.catalog = directory.catalog();
     this.directory = directory;
     for (Correction correction : catalog.corrections()) {
@@ -66,12 +66,12 @@ public final class CorrectionScopes {
   }
 
   /** Returns the catalog with which each scope is computed. */
-  public Catalog catalog() {
+  Catalog catalog() {
     return catalog.withCorrections(List.copyOf(unambiguous));
   }
 
   /** Returns the scope of an object: its {@link #homeOf home}, unless a correction moves it. */
-  public String scopeOf(ModelObject object) {
+  String scopeOf(ModelObject object) {
     String correctedScope = correctedScopes.get(object);
     return correctedScope != null ? correctedScope : homeOf(object, directory);
   }

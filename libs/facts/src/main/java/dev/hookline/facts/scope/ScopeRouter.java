@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +42,9 @@ public final class ScopeRouter {
    * The effect of {@link #apply}.
    *
    * @param scopes the scopes whose facts may differ, also new and vanished scopes
-   * @param renamed the repositories whose {@link #nameOf name} changed
    * @param people whether the {@link PeopleFacts} differ; true for the first call
    */
-  public record Changed(Set<String> scopes, Set<RepositoryKey> renamed, boolean people) {}
+  public record Changed(Set<String> scopes, boolean people) {}
 
   private final String org;
   private final Catalog catalog;
@@ -116,8 +114,7 @@ public final class ScopeRouter {
       peopleFacts = PeopleFacts.compute(org, people);
     }
     boolean hasNewPeopleFacts = !peopleFacts.equals(previousPeopleFacts);
-    return new Changed(
-        changed, renamedSince(previousDirectory, oldObjects, newObjects), hasNewPeopleFacts);
+    return new Changed(changed, hasNewPeopleFacts);
   }
 
   /** Returns the names of all delivery scopes. */
@@ -234,15 +231,6 @@ public final class ScopeRouter {
 
   private boolean addToScope(RepositoryKey key) {
     return keysByScope.computeIfAbsent(scopeOf(key), scope -> new HashSet<>()).add(key);
-  }
-
-  private Set<RepositoryKey> renamedSince(
-      ServiceDirectory previous, Set<ModelObject> oldObjects, Set<ModelObject> newObjects) {
-    return Stream.concat(oldObjects.stream(), newObjects.stream())
-        .filter(Repository.class::isInstance)
-        .map(RepositoryKey::of)
-        .filter(key -> !nameOf(key).equals(previous.repositoryName(key.source(), key.repoId())))
-        .collect(Collectors.toSet());
   }
 
   private Lookups changedSince(People previousPeople, ServiceDirectory previousDirectory) {
