@@ -86,9 +86,8 @@ record InsertLog(ClickHouseClient clickHouse) {
   }
 
   /** Returns where objects were inserted. From the start, it lists no ids. */
-  List<InsertedRows> objects(Position previous, Position to) {
-    boolean listsIds = !previous.equals(Position.START);
-    Position from = previous.beforeSweepsOf(to);
+  List<InsertedRows> objects(Position from, Position to) {
+    boolean listsIds = !from.equals(Position.START);
     List<Sql> queries = new ArrayList<>();
     for (InputTable<?> table : InputTable.ALL) {
       if (to.hasNewRows(from, table.name())) {
@@ -103,8 +102,7 @@ record InsertLog(ClickHouseClient clickHouse) {
   }
 
   /** Returns the organisations that have a new catalog. */
-  List<String> catalogs(Position previous, Position to) {
-    Position from = previous.beforeSweepsOf(to);
+  List<String> catalogs(Position from, Position to) {
     Sql query = Conditions.format("SELECT DISTINCT org FROM %s", to.newRows(from, "catalogs"));
     return to.hasNewRows(from, "catalogs") ? clickHouse.strings(query) : List.of();
   }

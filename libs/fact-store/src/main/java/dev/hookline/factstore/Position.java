@@ -2,7 +2,6 @@ package dev.hookline.factstore;
 
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,7 +36,8 @@ record Position(Instant time, long serverStart, Map<String, Table> tables) {
    *
    * @param parts sorted by their blocks
    * @param mutations a hash of its mutations, except for the sweeps of erasures
-   * @param sweeps the first block that each finished sweep changed, by mutation
+   * @param sweeps the first block that each finished sweep changed, by mutation. The rows from that
+   *     block on count as new.
    */
   record Table(List<Part> parts, long mutations, Map<String, Long> sweeps) {
     static final Table EMPTY = new Table(List.of(), 0, Map.of());
@@ -48,7 +48,7 @@ record Position(Instant time, long serverStart, Map<String, Table> tables) {
           && lastBlock() >= earlier.lastBlock();
     }
 
-    /** Returns the lowest block that the table did not have earlier, or {@link #NO_BLOCK}. */
+    /** Returns the lowest block that is new or was swept, or else {@link #NO_BLOCK}. */
     long firstNewBlock(Table earlier) {
       for (Part part : parts) {
         long block = part.firstBlock();
@@ -58,21 +58,17 @@ record Position(Instant time, long serverStart, Map<String, Table> tables) {
           }
         }
         if (block <= part.lastBlock()) {
-          return block;
+          return Math.min(block, firstSweptBlock(earlier));
         }
       }
-      return NO_BLOCK;
+      return firstSweptBlock(earlier);
     }
 
-    Table beforeSweepsOf(Table later) {
-      Map<String, Long> newSweeps = new HashMap<>(later.sweeps);
-      newSweeps.keySet().removeAll(sweeps.keySet());
-      long lastUnchanged = newSweeps.values().stream().reduce(NO_BLOCK, Math::min) - 1;
-      List<Part> unchanged =
-          parts.stream()
-              .map(part -> new Part(part.firstBlock(), Math.min(part.lastBlock(), lastUnchanged)))
-              .toList();
-      return new Table(unchanged, mutations, sweeps);
+    long firstSweptBlock(Table earlier) {
+      return sweeps.keySet().stream()
+          .filter(mutation -> !earlier.sweeps.containsKey(mutation))
+          .map(sweeps::get)
+          .reduce(NO_BLOCK, Math::min);
     }
 
     private long firstBlock() {
@@ -91,13 +87,6 @@ record Position(Instant time, long serverStart, Map<String, Table> tables) {
             .allMatch(name -> table(name).continues(earlier.table(name)));
   }
 
-  /** Forgets the blocks that a later sweep has changed. Their rows then count as inserted. */
-  Position beforeSweepsOf(Position later) {
-    Map<String, Table> unchanged = new HashMap<>(tables);
-    unchanged.replaceAll((name, table) -> table.beforeSweepsOf(later.table(name)));
-    return new Position(time, serverStart, unchanged);
-  }
-
   boolean hasNewRows(Position earlier, String name) {
     return table(name).firstNewBlock(earlier.table(name)) != NO_BLOCK;
   }
@@ -108,10 +97,11 @@ record Position(Instant time, long serverStart, Map<String, Table> tables) {
    */
   Sql newRows(Position earlier, String name) {
     long firstNewBlock = table(name).firstNewBlock(earlier.table(name));
+    long lastUnswept = table(name).firstSweptBlock(earlier.table(name)) - 1;
     List<List<Long>> seen =
         earlier.table(name).parts().stream()
             .filter(part -> part.lastBlock() > firstNewBlock)
-            .map(part -> List.of(part.firstBlock(), part.lastBlock()))
+            .map(part -> List.of(part.firstBlock(), Math.min(part.lastBlock(), lastUnswept)))
             .toList();
     return Sql.of(NEW_ROWS.formatted(name))
         .bind(name + "_first", firstNewBlock)
