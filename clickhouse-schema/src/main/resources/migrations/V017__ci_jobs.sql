@@ -31,6 +31,10 @@ ORDER BY (org, source, repo_id, run_id, job_id, state, at)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456, enable_block_number_column = 1;
 
 -- A job that has started or ended.
+--
+-- Jobs are most of the facts. The top byte of row_id stands for the quarter in which the job began, so the jobs of a
+-- quarter lie together, and the index lets FINAL skip the other quarters. No result depends on that byte.
+-- A scope has rows in each quarter, hence the small granules.
 CREATE TABLE IF NOT EXISTS ${database}.fact_workflow_jobs
 (
     org            LowCardinality(String) COMMENT 'organisation',
@@ -50,11 +54,12 @@ CREATE TABLE IF NOT EXISTS ${database}.fact_workflow_jobs
     is_flaky       Bool COMMENT 'whether it failed, and then passed on the same commit',
     url            String COMMENT 'its page; empty if unknown',
     scope          LowCardinality(String) COMMENT 'objects that are computed together, such as ci/github/7',
-    row_id         UInt64 COMMENT 'hash of the columns that identify the fact in its scope',
+    row_id         UInt64 COMMENT 'the quarter, and a hash of the columns that identify the fact in its scope',
     version        UInt64 COMMENT 'when the objects were read, in microseconds; the highest version wins',
     writer         UInt64 COMMENT 'random id of the process that wrote the row',
-    is_deleted     UInt8 COMMENT '1 if the fact no longer exists'
+    is_deleted     UInt8 COMMENT '1 if the fact no longer exists',
+    INDEX by_finished_at finished_at TYPE minmax GRANULARITY 1
 )
 ENGINE = ReplacingMergeTree(version, is_deleted)
-ORDER BY (org, scope, row_id)
-SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456, enable_block_number_column = 1;
+ORDER BY (org, bitShiftRight(row_id, 56), scope, row_id)
+SETTINGS index_granularity = 2048, non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456, enable_block_number_column = 1;

@@ -4,10 +4,11 @@
 -- Without FINAL, ClickHouse reads the URLs only of the granules that have these jobs.
 CREATE VIEW ${database}.internal_job_urls
 (
-    org       LowCardinality(String) COMMENT 'organisation',
-    repo_name LowCardinality(String) COMMENT 'name of the repository in this version',
-    job_id    UInt64 COMMENT 'the provider''s id',
-    url       String COMMENT 'its page; empty if unknown',
-    version   UInt64 COMMENT 'version of the fact'
+    org         LowCardinality(String) COMMENT 'organisation',
+    repo_name   LowCardinality(String) COMMENT 'name of the repository in this version',
+    job_id      UInt64 COMMENT 'the provider''s id',
+    finished_at Nullable(DateTime64(3, 'UTC')) COMMENT 'when it ended; NULL while it runs',
+    url         String COMMENT 'its page; empty if unknown',
+    version     UInt64 COMMENT 'version of the fact'
 ) AS
-SELECT org, repo_name, job_id, url, version FROM ${database}.fact_workflow_jobs;
+SELECT org, repo_name, job_id, finished_at, url, version FROM ${database}.fact_workflow_jobs;

@@ -19,7 +19,7 @@ JOIN
         -- The maximum of (seconds, job_id). One number is compared much faster than a tuple.
         toUInt64(max(bitShiftLeft(toInt128(assumeNotNull(seconds)), 64) + job_id)) AS longest_job_id,
         count() OVER () AS all_rows
-    FROM ${database}.v_workflow_jobs
+    FROM ${database}.fact_workflow_jobs FINAL
     WHERE org = {org:String} AND seconds IS NOT NULL AND ({time:String} = 'queue' OR conclusion = 'success')
         AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
@@ -29,5 +29,5 @@ JOIN
     ORDER BY median_seconds DESC, repository, workflow, job
     LIMIT 10
 ) AS jobs ON job_id = longest_job_id AND repo_name = repository
-WHERE org = {org:String}
+WHERE org = {org:String} AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
 GROUP BY ALL;

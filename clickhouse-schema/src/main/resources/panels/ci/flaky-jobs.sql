@@ -26,6 +26,6 @@ JOIN
     ORDER BY flaky_failures DESC, repository, workflow, job
     LIMIT 10
 ) AS jobs ON job_id = last_flaky_job_id AND repo_name = repository
-WHERE org = {org:String}
+WHERE org = {org:String} AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
 GROUP BY ALL
 ORDER BY flaky_failures DESC, repository, workflow, job

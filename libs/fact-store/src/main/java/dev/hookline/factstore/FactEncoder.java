@@ -1,12 +1,16 @@
 package dev.hookline.factstore;
 
 import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.WorkflowJobFact;
 import dev.hookline.model.ObjectType;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes one fact after the other in RowBinary, and hashes it. Not thread-safe. */
 final class FactEncoder {
@@ -38,9 +42,12 @@ final class FactEncoder {
     }
   }
 
+  private static final long QUARTER_SECONDS = Duration.ofDays(91).toSeconds();
+
   private final Buffer key = new Buffer();
   private final Buffer content = new Buffer();
   private final MessageDigest sha256;
+  private @Nullable Instant sortTime;
 
   FactEncoder() {
     try {
@@ -53,6 +60,7 @@ final class FactEncoder {
   void encode(FactTable table, Fact fact) {
     key.reset();
     content.reset();
+    sortTime = fact instanceof WorkflowJobFact job ? firstTime(job) : null;
     ObjectType.visitValues(
         fact,
         (column, value) -> {
@@ -67,9 +75,20 @@ final class FactEncoder {
     return content.toByteArray();
   }
 
-  /** Returns the first 64 bits of the key's SHA-256. Stored row ids depend on it. */
+  /**
+   * Returns the first 64 bits of the key's SHA-256. For a job, the top byte is its quarter, by
+   * which {@code fact_workflow_jobs} is sorted. Stored row ids depend on it.
+   */
   long keyHash() {
-    return key.hash(sha256);
+    long hash = key.hash(sha256);
+    return sortTime == null
+        ? hash
+        : (sortTime.getEpochSecond() / QUARTER_SECONDS) << 56 | hash >>> 8;
+  }
+
+  /** Prefers the start, so that a job keeps its row id when it ends. */
+  private static @Nullable Instant firstTime(WorkflowJobFact job) {
+    return job.startedAt() != null ? job.startedAt() : job.finishedAt();
   }
 
   long contentHash() {

@@ -16,6 +16,7 @@ import dev.hookline.model.TeamChange;
 import dev.hookline.model.WorkflowJob;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.model.WorkflowTransition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -115,7 +116,8 @@ final class RandomChanges {
   private WorkflowJob job() {
     boolean isGitLab = random.nextBoolean();
     long runId = runId();
-    Instant start = time();
+    // A job's quarter is part of its row id.
+    Instant start = time().minus(Duration.ofDays(100L * random.nextInt(2)));
     return new WorkflowJob(
         from(isGitLab ? "gitlab" : "github"),
         ciRepoId(),
