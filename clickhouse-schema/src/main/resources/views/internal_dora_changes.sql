@@ -1,12 +1,25 @@
--- The changes that match a filter, counted or not. The DORA metrics and their explanations both read them here.
+-- The changes that match a filter, counted or not. internal_dora_metrics and internal_dora_groups repeat this filter.
 -- A change of several services has one row: with the chosen service's deployment, or else with the first one.
+-- Until a service deploys the change, its row in fact_changes stands for all its services.
 CREATE VIEW ${database}.internal_dora_changes AS
 SELECT
     *,
     ifNull(deployed_at, merged_at) AS at,
     concat(repo_name, ifNull(concat('#', toString(number)), concat('@', substring(id, 1, 7)))) AS name
-FROM ${database}.internal_service_changes
-WHERE org = {org:String} AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+FROM
+(
+    SELECT
+        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, merged_at, service, deployed_at,
+        deployment_id, link_method, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds, counted, why_not
+    FROM ${database}.fact_changes FINAL
+    WHERE org = {org:String} AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))
+    UNION ALL
+    SELECT
+        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, merged_at, service, deployed_at,
+        deployment_id, link_method, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds, counted, why_not
+    FROM ${database}.fact_shared_changes FINAL
+    WHERE org = {org:String} AND {service:String} <> '' AND service = {service:String}
+)
+WHERE at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({team:String} = '' OR has(teams, {team:String}))
-    AND if({service:String} = '', NOT is_shared, has(for_services, {service:String}));
+    AND ({team:String} = '' OR has(teams, {team:String}));

@@ -24,7 +24,7 @@ FROM
         avgResample(0, 32, 1)(is_rework, period) AS rework_rate_trend,
         quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(assumeNotNull(recovery_seconds), period, recovery_seconds IS NOT NULL)
             AS recovery_median_seconds_trend
-    FROM ${database}.v_deployments
+    FROM ${database}.fact_deployments FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({team:String} = '' OR has(teams, {team:String}))
@@ -51,11 +51,20 @@ FULL JOIN
             AS parts,
         quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(lead, period, has_lead) AS lead_time_median_seconds_trend,
         quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(in_review, period, has_review) AS review_time_median_seconds_trend
-    FROM ${database}.internal_service_changes
-    WHERE org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+    FROM
+    (
+        SELECT repo_id, number, teams, merged_at, deployed_at, counted, coding_seconds, pickup_seconds, review_seconds, deploy_seconds,
+            lead_seconds, if(service IS NULL, services, [assumeNotNull(service)]) AS for_services
+        FROM ${database}.fact_changes FINAL WHERE org = {org:String}
+        UNION ALL
+        SELECT repo_id, number, teams, merged_at, deployed_at, counted, coding_seconds, pickup_seconds, review_seconds, deploy_seconds,
+            lead_seconds, [assumeNotNull(service)]
+        FROM ${database}.fact_shared_changes FINAL WHERE org = {org:String} AND ({each:String} = 'service' OR {service:String} <> '')
+    )
+    WHERE at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({team:String} = '' OR has(teams, {team:String}))
-        AND if({service:String} = '', {each:String} = 'service' OR NOT is_shared, has(for_services, {service:String}))
+        AND ({service:String} = '' OR has(for_services, {service:String}))
     GROUP BY name, is_before
 ) AS c USING (name, is_before)
 WHERE name <> '' AND has(['', name], if({each:String} = 'team', {team:String}, {service:String}));

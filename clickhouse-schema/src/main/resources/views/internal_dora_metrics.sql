@@ -3,6 +3,8 @@
 --   period   each day, week, month, quarter or year between `from` and `to`
 --   total    all of that time
 --   before   the time between `before` and `from`, if anything counts in it
+--
+-- It repeats internal_dora_deployments, internal_dora_changes and internal_days: nested parameterized views take long to plan.
 CREATE VIEW ${database}.internal_dora_metrics AS
 SELECT
     multiIf(grouping(period_start) = 0, if(is_before, '', 'period'), is_before, 'before', 'total') AS span,
@@ -23,21 +25,32 @@ SELECT
     countIf(is_from_git) AS git_changes
 FROM
 (
-    SELECT at, true AS is_deployment, cityHash64(service) AS service_hash, NULL AS lead_seconds, failed, recovery_seconds, is_rework,
-        false AS is_from_git
-    FROM ${database}.internal_dora_deployments(
-        org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
-        `from` = {before:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
-    WHERE counted
+    SELECT ifNull(succeeded_at, created_at) AS at, true AS is_deployment, cityHash64(service) AS service_hash, NULL AS lead_seconds,
+        failed, recovery_seconds, is_rework, false AS is_from_git
+    FROM ${database}.fact_deployments FINAL
+    WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({service:String} = '' OR service = {service:String})
     UNION ALL
-    SELECT at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
-    FROM ${database}.internal_dora_changes(
-        org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
-        `from` = {before:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
-    WHERE counted
+    SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
+    FROM ${database}.fact_changes FINAL
+    WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))
     UNION ALL
-    SELECT at, false, 0, NULL, false, NULL, false, false
-    FROM ${database}.internal_days(`from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
+    SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
+    FROM ${database}.fact_shared_changes FINAL
+    WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND {service:String} <> '' AND service = {service:String}
+    UNION ALL
+    SELECT least({from:DateTime64(3, 'UTC')} + toIntervalHour(12 * number), {to:DateTime64(3, 'UTC')} - toIntervalMillisecond(1)),
+        false, 0, NULL, false, NULL, false, false
+    FROM numbers(toUInt64(greatest(0, 2 * dateDiff('day', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) + 3)))
+    WHERE {from:DateTime64(3, 'UTC')} < {to:DateTime64(3, 'UTC')}
 )
 GROUP BY GROUPING SETS ((is_before), (is_before, period_start))
 HAVING span <> '';

@@ -1,11 +1,18 @@
--- Whether a failure rate of 0 says something. Git knows no incidents, so the failures of other repositories
--- say nothing about a chosen repository or service whose deployments are all tags of a clone.
+-- Whether a failure rate of 0 says something: the organisation has an incident, a failed deployment or rework.
+-- If it has an incident, only the deployments of a chosen repository or service are read.
+--
+-- Git knows no incidents, so the failures of other repositories say nothing about a chosen repository or service
+-- whose deployments are all tags of a clone.
 CREATE VIEW ${database}.internal_knows_failures AS
+WITH
+    (SELECT count() FROM ${database}.fact_incidents FINAL WHERE org = {org:String}) > 0 AS has_incident,
+    (SELECT true FROM ${database}.fact_deployments FINAL WHERE NOT has_incident AND org = {org:String} AND (failed OR is_rework) LIMIT 1)
+        IS NOT NULL AS has_failure
 SELECT if(
     count() > 0 AND countIf(source <> 'git') = 0,
     countIf(failed OR is_rework) > 0,
-    assumeNotNull((SELECT has_sign FROM ${database}.internal_failure_signs(org = {org:String})))) AS known
-FROM ${database}.v_deployments
+    assumeNotNull(has_incident OR has_failure)) AS known
+FROM ${database}.fact_deployments FINAL
 WHERE org = {org:String} AND ({repo_id:UInt64} <> 0 OR {service:String} <> '')
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR service = {service:String});

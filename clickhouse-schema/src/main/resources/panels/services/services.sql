@@ -9,7 +9,7 @@ SELECT
     failed_deployments / nullIf(deployments, 0) AS change_failure_rate,
     rework_deployments / nullIf(deployments, 0) AS rework_rate,
     (SELECT toUnixTimestamp(hour) FROM internal_first_events WHERE org = {org:String}) AS first_event,
-    if(has(silent_clones, name), 0, (SELECT has_sign FROM internal_failure_signs(org = {org:String}))) AS failure_signs
+    if(has(silent_clones, name), 0, (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = 0, service = ''))) AS failure_signs
 FROM internal_dora_groups(
     each = 'service', org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     period = {period:String}, tz = {tz:String},

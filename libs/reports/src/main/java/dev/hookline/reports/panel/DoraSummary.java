@@ -3,6 +3,7 @@ package dev.hookline.reports.panel;
 import static dev.hookline.reports.panel.DoraMetric.DEPLOYMENT_FREQUENCY;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
@@ -10,6 +11,7 @@ import dev.hookline.reports.panel.Headline.Measurement;
 import dev.hookline.schema.ColumnUnit;
 import dev.hookline.schema.Explanation;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -102,10 +104,6 @@ final class DoraSummary {
   Headline headline(DoraMetric metric) {
     Explanation explanation = metric.explanation();
     Measurement current = measure(metric, total, frequency.weeks());
-    List<JsonNode> trend =
-        trendOfColumn.apply(metric.valueColumn).stream()
-            .map(value -> cell(metric, value, 1).value())
-            .toList();
     return new Headline(
         new Cell(TextNode.valueOf(explanation.metric()), explanation.title()),
         explanation.unit(),
@@ -113,7 +111,18 @@ final class DoraSummary {
         measure(metric, previous, frequency.previousWeeks()),
         MissingData.of(metric, total).map(missing -> missing.label).orElse(counts(metric, current)),
         band(metric, current.cell().value()),
-        trend);
+        trend(metric));
+  }
+
+  /** Formats no value: a table of 200 services has tens of thousands of them. */
+  private List<JsonNode> trend(DoraMetric metric) {
+    List<JsonNode> values = trendOfColumn.apply(metric.valueColumn);
+    if (MissingData.of(metric, total).isPresent()) {
+      return Collections.nCopies(values.size(), NullNode.instance);
+    }
+    return metric == DEPLOYMENT_FREQUENCY
+        ? values.stream().<JsonNode>map(value -> DoubleNode.valueOf(value.asDouble())).toList()
+        : values;
   }
 
   private Measurement measure(DoraMetric metric, JsonNode row, double weeks) {

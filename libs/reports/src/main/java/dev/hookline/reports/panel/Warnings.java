@@ -47,35 +47,42 @@ public final class Warnings {
   /**
    * A deployment outside production has no teams, so the repositories of a team stand for the team.
    * An incident without a service may be about any team, repository or service.
+   *
+   * <p>Each {@code may_have} test reads all versions of the rows, which costs far less than FINAL.
+   * If it finds nothing, ClickHouse skips the scan with FINAL.
    */
   private static final String DELIVERY =
       """
+      WITH (SELECT count() FROM fact_deployments WHERE org = {org:String} AND environment_decided_by = 'nobody') > 0 AS may_have_unclassified,
+           (SELECT count() FROM fact_changes WHERE org = {org:String} AND link_method = 'time')
+             + (SELECT count() FROM fact_shared_changes WHERE org = {org:String} AND link_method = 'time') > 0 AS may_have_guesses
       SELECT * FROM
         (SELECT sum(n) AS unclassified_deployments,
                 arraySlice(arraySort(groupArray((-n, name))), 1, 4).2 AS environments
          FROM (SELECT toString(environment) AS name, count() AS n
                FROM internal_dora_deployments(org = {org:String}, repo_id = {repo_id:UInt64}, team = '', service = {service:String},
                                               `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
-               WHERE environment_decided_by = 'nobody' AND environment != '' AND succeeded_at IS NOT NULL
+               WHERE may_have_unclassified AND environment_decided_by = 'nobody' AND environment != '' AND succeeded_at IS NOT NULL
                  AND ({team:String} = '' OR repo_id IN (
-                   SELECT repo_id FROM v_changes WHERE {team:String} != '' AND org = {org:String} AND has(teams, {team:String})))
+                   SELECT repo_id FROM fact_changes FINAL WHERE {team:String} != '' AND org = {org:String} AND has(teams, {team:String})))
                GROUP BY name)) AS deployments,
         (SELECT count() AS changes, countIf(link_method = 'time') AS guessed_changes
          FROM internal_dora_changes(org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
                                     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
-         WHERE counted AND lead_seconds IS NOT NULL) AS changes,
-        (SELECT count() AS unmatched_incidents FROM v_incidents
+         WHERE may_have_guesses AND counted AND lead_seconds IS NOT NULL) AS changes,
+        (SELECT count() AS unmatched_incidents FROM fact_incidents FINAL
          WHERE org = {org:String} AND has({reasons:Array(String)}, ifNull(why_not, ''))
            AND opened_at >= {from:DateTime64(3, 'UTC')} AND opened_at < {to:DateTime64(3, 'UTC')}) AS incidents
       """;
 
   private static final String REVIEWS =
       """
+      WITH (SELECT count() FROM reviews WHERE org = {org:String} AND is_by_outsider) > 0 AS may_have_outsiders
       SELECT count() AS reviews, uniqExact(source, reviewer_id) AS accounts
       FROM internal_ignored_reviews(org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
-      WHERE reason = 'outsider' AND (source, repo_id, number) IN (
-        SELECT source, repo_id, number FROM v_pull_requests
-        WHERE org = {org:String} AND author_kind != 'bot'
+      WHERE may_have_outsiders AND reason = 'outsider' AND (source, repo_id, number) IN (
+        SELECT source, repo_id, number FROM fact_pull_requests FINAL
+        WHERE may_have_outsiders AND org = {org:String} AND author_kind != 'bot'
           AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
           AND ({service:String} = '' OR has(services, {service:String}))
           AND ({team:String} = '' OR has(teams, {team:String})))

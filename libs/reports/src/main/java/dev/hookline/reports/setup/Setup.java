@@ -73,7 +73,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       SELECT
         EXISTS (SELECT 1 FROM v_deployments WHERE org = {org:String} AND counted) AS FREQUENCY,
         EXISTS (SELECT 1 FROM v_changes WHERE org = {org:String} AND counted) AS LEAD_TIME,
-        (SELECT has_sign FROM internal_failure_signs(org = {org:String})) AS FAILURES,
+        (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = 0, service = '')) AS FAILURES,
         EXISTS (SELECT 1 FROM v_reviews WHERE org = {org:String}) AS REVIEWS,
         EXISTS (SELECT 1 FROM v_workflow_runs WHERE org = {org:String}) AS CI,
         EXISTS (SELECT 1 FROM v_issues WHERE org = {org:String}) AS ISSUES,
