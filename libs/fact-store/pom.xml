@@ -13,6 +13,7 @@
 
   <properties>
     <test.reruns>0</test.reruns>
+    <test.jvm.args>-Dhookline.facts.fineGrained=true</test.jvm.args>
   </properties>
 
   <dependencies>

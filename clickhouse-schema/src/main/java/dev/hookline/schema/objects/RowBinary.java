@@ -78,14 +78,14 @@ public final class RowBinary {
     return read(record, in, UnaryOperator.identity());
   }
 
-  /** Reads a record, and lets {@code intern} replace each of its strings by an equal one. */
-  public static <T> T read(Class<T> record, DataInputStream in, UnaryOperator<String> intern)
+  /** Reads a record, and lets {@code intern} replace each of its values by an equal one. */
+  public static <T> T read(Class<T> record, DataInputStream in, UnaryOperator<Object> intern)
       throws IOException {
     Layout layout = LAYOUTS.get(record);
     @Nullable Object[] values = new Object[layout.types().size()];
     for (int i = 0; i < values.length; i++) {
       boolean isNull = layout.nullable().get(i) && in.readBoolean();
-      values[i] = isNull ? null : readValue(layout.types().get(i), in, intern);
+      values[i] = isNull ? null : intern.apply(readValue(layout.types().get(i), in, intern));
     }
     try {
       return record.cast(layout.constructor().newInstance(values));
@@ -94,10 +94,10 @@ public final class RowBinary {
     }
   }
 
-  private static Object readValue(Class<?> type, DataInputStream in, UnaryOperator<String> intern)
+  private static Object readValue(Class<?> type, DataInputStream in, UnaryOperator<Object> intern)
       throws IOException {
     if (type == String.class) {
-      return intern.apply(readString(in));
+      return readString(in);
     } else if (type == long.class || type == Long.class) {
       return readLong(in);
     } else if (type == boolean.class) {
@@ -107,7 +107,7 @@ public final class RowBinary {
     } else if (type == List.class) {
       String[] texts = new String[readLength(in)];
       for (int i = 0; i < texts.length; i++) {
-        texts[i] = intern.apply(readString(in));
+        texts[i] = (String) intern.apply(readString(in));
       }
       return List.of(texts);
     }

@@ -3,7 +3,7 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.ci.CiFacts;
-import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.FactSink;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.facts.scope.ScopeRouter;
 import dev.hookline.factstore.ScopeCache.Reservation;
@@ -18,7 +18,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -74,7 +73,7 @@ record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reserv
     return rules(scope, runs);
   }
 
-  private void computeInPages(ObjectReader reader, Scope scope, Consumer<Fact> facts) {
+  private void computeInPages(ObjectReader reader, Scope scope, FactSink facts) {
     Sql repository = Conditions.repositories(List.of(scope.repository()));
     Set<String> remaining =
         new LinkedHashSet<>(reader.strings(reader.select("run_id", WorkflowRun.class, repository)));

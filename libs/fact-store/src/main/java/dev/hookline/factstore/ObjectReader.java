@@ -4,6 +4,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
 import dev.hookline.schema.objects.RowBinary;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Reads the newest version of an organisation's objects. They share their equal strings. */
+/** Reads the newest version of an organisation's objects. They share their equal values. */
 final class ObjectReader {
 
   /**
@@ -26,7 +27,7 @@ final class ObjectReader {
   private final ClickHouseClient clickHouse;
   private final String org;
   private final LongConsumer heap;
-  private final Map<String, String> strings = new HashMap<>();
+  private final Map<Object, Object> shared = new HashMap<>();
 
   /** Tells {@code heap} the estimated bytes of all that it reads. */
   ObjectReader(ClickHouseClient clickHouse, String org, LongConsumer heap) {
@@ -62,12 +63,14 @@ final class ObjectReader {
     return clickHouse.strings(query.bind("org", org));
   }
 
-  private String intern(String text) {
-    String known = strings.putIfAbsent(text, text);
-    if (known != null) {
-      return known;
+  private Object intern(Object value) {
+    if (value instanceof Long || value instanceof Boolean || value instanceof Origin) {
+      return value;
     }
-    heap.accept(STRING_BYTES + (long) text.length());
-    return text;
+    Object known = shared.putIfAbsent(value, value);
+    if (known == null && value instanceof String text) {
+      heap.accept(STRING_BYTES + (long) text.length());
+    }
+    return known == null ? value : known;
   }
 }

@@ -1,13 +1,12 @@
 package dev.hookline.factstore;
 
-import dev.hookline.facts.row.Fact;
-import java.util.function.Consumer;
+import dev.hookline.facts.row.FactSink;
 
 /** The call of the rules for one scope, with its loaded objects. */
 interface Rules {
   /** Those of a scope without objects. */
   Rules NONE = facts -> {};
 
-  /** Passes on each fact. Facts with the same key come in the same order each time. */
-  void compute(Consumer<Fact> facts);
+  /** Adds the facts, and retracts those of its earlier calls that may be outdated. */
+  void compute(FactSink facts);
 }

@@ -1,6 +1,6 @@
 package dev.hookline.factstore;
 
-import dev.hookline.facts.DeliveryMemo;
+import dev.hookline.facts.scope.DeliveryScope;
 import dev.hookline.facts.scope.RepositoryKey;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ final class ScopeCache {
   record Entry(
       Map<RepositoryKey, List<String>> workflows,
       ObjectCache objects,
-      DeliveryMemo memo,
+      DeliveryScope computed,
       StoredRows rows,
       long bytesPerObject) {
     long bytes() {

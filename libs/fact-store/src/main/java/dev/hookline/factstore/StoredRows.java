@@ -3,6 +3,7 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.FactSink;
 import dev.hookline.schema.objects.RowBinary;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,29 +15,60 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** A hash of each stored fact of a scope. It tells which computed facts differ from the tables. */
-final class StoredRows {
+final class StoredRows implements FactSink {
 
   /** A row to insert. Its content is in RowBinary. */
   record Write(Scope scope, FactTable table, long rowId, byte[] content, boolean isDeleted) {}
 
-  private static final int ROW_BYTES = 100;
+  private static final int ROW_BYTES = 120;
   private static final int MAX_PENDING_WRITES = 20_000;
 
-  private static final class Row {
+  /** The maximum number of facts with one key. Their row ids follow the hash of the key. */
+  private static final int MAX_SLOTS = 1 << 20;
+
+  /** A stored row. Running it retracts its fact. */
+  private final class Row implements Runnable {
+    final FactTable table;
+    final long keyHash;
+    final int slot;
     long version;
     long hash;
-    int lastComparison;
+
+    /** Whether the rules have given this row, and have not retracted it. */
+    boolean isTaken;
+
+    @Nullable Row nextWithKey;
+
+    Row(FactTable table, long keyHash, int slot) {
+      this.table = table;
+      this.keyHash = keyHash;
+      this.slot = slot;
+      nextWithKey = tables.get(table).put(keyHash, this);
+    }
+
+    long id() {
+      return keyHash + slot;
+    }
+
+    @Override
+    public void run() {
+      isTaken = false;
+      retracted.add(this);
+    }
   }
 
   private final Scope scope;
   private final IdentityHashMap<FactTable, Map<Long, Row>> tables = new IdentityHashMap<>();
   private final FactEncoder encoder = new FactEncoder();
   private final List<Write> pending = new ArrayList<>();
+  private List<Row> retracted = new ArrayList<>();
+  private Consumer<Write> writes = write -> {};
+  private long version;
   private long pendingChecksum;
   private long checksum;
-  private int comparison;
 
   private StoredRows(Scope scope) {
     this.scope = scope;
@@ -62,7 +94,7 @@ final class StoredRows {
             select(table, ScopeMarks.condition(scopes), part),
             in -> {
               heap.accept(ROW_BYTES);
-              byScope.get(new Scope(scopes.get(0).org(), RowBinary.readString(in))).add(table, in);
+              byScope.get(new Scope(scopes.get(0).org(), RowBinary.readString(in))).load(table, in);
             });
       }
     }
@@ -81,14 +113,20 @@ final class StoredRows {
         part.equals(Conditions.ALL) ? part : Conditions.format(rowIds, scopes, part));
   }
 
-  private void add(FactTable table, DataInputStream in) throws IOException {
+  private void load(FactTable table, DataInputStream in) throws IOException {
     long id = RowBinary.readLong(in);
-    Row row = new Row();
-    row.version = RowBinary.readLong(in);
+    long storedVersion = RowBinary.readLong(in);
     encoder.encode(table, RowBinary.read(table.type(), in));
+    long slot = id - encoder.keyHash();
+    // A row whose id does not fit its key matches no fact, and is deleted.
+    Row row =
+        slot > 0 && slot <= MAX_SLOTS
+            ? new Row(table, id - slot, (int) slot)
+            : new Row(table, id, 0);
+    row.version = storedVersion;
     row.hash = encoder.contentHash();
-    tables.get(table).put(id, row);
-    checksum += id ^ row.version;
+    retracted.add(row);
+    checksum += id ^ storedVersion;
   }
 
   /** Returns the sum of {@code bitXor(row_id, version)}, with all writes that were passed on. */
@@ -100,55 +138,77 @@ final class StoredRows {
    * Runs the rules, and passes on the rows that make the tables equal to their result. If the rules
    * throw, only {@link #checksum} stays valid.
    */
-  void compare(Rules rules, long version, Consumer<Write> writes) {
-    comparison++;
-    rules.compute(
-        fact -> {
-          compare(fact, version);
-          if (pending.size() == MAX_PENDING_WRITES) {
-            passOn(writes);
-          }
-        });
-    tables.forEach(
-        (table, rows) ->
-            rows.entrySet().removeIf(row -> delete(table, row.getKey(), row.getValue())));
-    passOn(writes);
+  void compare(Rules rules, long newVersion, Consumer<Write> newWrites) {
+    version = newVersion;
+    writes = newWrites;
+    rules.compute(this);
+    retracted.stream().filter(row -> !row.isTaken && row.hash != 0).forEach(this::delete);
+    retracted = new ArrayList<>();
+    passOn();
   }
 
-  private void compare(Fact fact, long version) {
+  /** Retracts all facts, before the rules start from nothing. */
+  void retractAll() {
+    for (Map<Long, Row> rows : tables.values()) {
+      for (Row first : rows.values()) {
+        for (Row row = first; row != null; row = row.nextWithKey) {
+          row.run();
+        }
+      }
+    }
+  }
+
+  @Override
+  public Runnable add(Fact fact) {
     if (!fact.org().equals(scope.org())) {
       throw new IllegalArgumentException("a fact of " + scope + " belongs to " + fact.org());
     }
     FactTable table = FactTable.of(fact);
-    Map<Long, Row> rows = tables.get(table);
     encoder.encode(table, fact);
-    // Facts with the same key are all kept. Their ids follow each other.
-    long id = encoder.keyHash();
-    Row row;
-    do {
-      row = rows.computeIfAbsent(++id, unused -> new Row());
-    } while (row.lastComparison == comparison);
-    row.lastComparison = comparison;
     long hash = encoder.contentHash();
+    Row row = rowFor(table, encoder.keyHash(), hash);
+    row.isTaken = true;
     if (row.hash != hash) {
-      pending.add(new Write(scope, table, id, encoder.content(), /* isDeleted= */ false));
-      pendingChecksum += (id ^ version) - (row.hash == 0 ? 0 : id ^ row.version);
+      pending.add(new Write(scope, table, row.id(), encoder.content(), /* isDeleted= */ false));
+      pendingChecksum += (row.id() ^ version) - (row.hash == 0 ? 0 : row.id() ^ row.version);
       row.version = version;
       row.hash = hash;
     }
-  }
-
-  /** Deletes a row unless the rules have just given it, and returns whether it did. */
-  private boolean delete(FactTable table, long id, Row row) {
-    if (row.lastComparison == comparison) {
-      return false;
+    if (pending.size() == MAX_PENDING_WRITES) {
+      passOn();
     }
-    pending.add(new Write(scope, table, id, table.tombstone(scope.org()), /* isDeleted= */ true));
-    pendingChecksum -= id ^ row.version;
-    return true;
+    return row;
   }
 
-  private void passOn(Consumer<Write> writes) {
+  /** Facts with the same key are all kept, whatever their order. A row with equal content wins. */
+  private Row rowFor(FactTable table, long keyHash, long hash) {
+    Row free = null;
+    int lastSlot = 0;
+    for (Row row = tables.get(table).get(keyHash); row != null; row = row.nextWithKey) {
+      if (!row.isTaken && (free == null || row.hash == hash)) {
+        free = row;
+      }
+      lastSlot = Math.max(lastSlot, row.slot);
+    }
+    return free != null ? free : new Row(table, keyHash, lastSlot + 1);
+  }
+
+  /**
+   * Deletes a row from its table. A row that shares its key stays in memory, for the next such
+   * fact.
+   */
+  private void delete(Row row) {
+    pending.add(
+        new Write(
+            scope, row.table, row.id(), row.table.tombstone(scope.org()), /* isDeleted= */ true));
+    pendingChecksum -= row.id() ^ row.version;
+    row.hash = 0;
+    if (row.nextWithKey == null) {
+      tables.get(row.table).remove(row.keyHash, row);
+    }
+  }
+
+  private void passOn() {
     pending.forEach(writes);
     pending.clear();
     checksum += pendingChecksum;

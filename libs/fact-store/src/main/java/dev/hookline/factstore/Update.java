@@ -3,10 +3,8 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.facts.DeliveryMemo;
 import dev.hookline.facts.issue.StatusCategories;
 import dev.hookline.facts.people.PeopleFacts;
-import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.scope.DeliveryScope;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.factstore.Backlog.Task;
@@ -161,7 +159,7 @@ final class Update {
       DeliveryScope snapshot = context.router().scope(scope.key());
       List<ModelObject> objects = new ArrayList<>();
       snapshot.repositories().forEach(key -> objectsOfScope.put(key, objects));
-      rules.put(scope, facts -> deliver(scope, snapshot, objects, new DeliveryMemo(), facts));
+      rules.put(scope, deliver(scope, snapshot, facts -> snapshot.compute(objects, facts)));
     }
     Selections.ofRepositories(reader, context.router(), objectsOfScope.keySet(), ChangedIds.ALL)
         .forEach(
@@ -189,31 +187,33 @@ final class Update {
     if (isValid) {
       environment.beforeScope().accept("part of " + scope.kind());
     }
-    boolean isChanged = refresh(objects, scope, snapshot, ids, heap);
+    ObjectCache.Delta delta = refresh(objects, scope, snapshot, ids, heap);
     StoredRows rows = isValid ? cached.rows() : readRows(scope, Conditions.ALL, heap);
-    DeliveryMemo memo = isValid ? cached.memo() : new DeliveryMemo();
-    if (isValid && !isChanged && !task.isRerouted()) {
-      results.put(scope, Mark.written(rows.checksum()));
-    } else {
-      compare(scope, facts -> deliver(scope, snapshot, objects.all(), memo, facts), rows, 0);
-    }
+    DeliveryScope earlier = isValid ? cached.computed() : null;
+    Rules rules =
+        facts -> {
+          if (earlier == null || !snapshot.update(earlier, delta.removed(), delta.added())) {
+            rows.retractAll();
+            snapshot.compute(objects.all(), facts);
+          }
+        };
+    compare(scope, deliver(scope, snapshot, rules), rows, 0);
     long bytesPerObject =
         isValid ? cached.bytesPerObject() : heap.bytes() / Math.max(1, objects.size());
     heap.close();
     if (results.get(scope).isWritten()) {
       environment
           .cache()
-          .put(scope, new ScopeCache.Entry(workflows, objects, memo, rows, bytesPerObject));
+          .put(scope, new ScopeCache.Entry(workflows, objects, snapshot, rows, bytesPerObject));
     }
   }
 
-  private boolean refresh(
+  private ObjectCache.Delta refresh(
       ObjectCache objects, Scope scope, DeliveryScope snapshot, ChangedIds ids, Reservation heap) {
     ObjectReader reader = reader(scope, heap);
     Set<RepositoryKey> keys = snapshot.repositories();
-    return !objects
-        .refresh(reader, Selections.ofRepositories(reader, context.router(), keys, ids), ids)
-        .isEmpty();
+    return objects.refresh(
+        reader, Selections.ofRepositories(reader, context.router(), keys, ids), ids);
   }
 
   /** Computes the changed runs or issues. If that is not enough, it leaves no result. */
@@ -251,16 +251,14 @@ final class Update {
     return environment.cache().reserve(environment.isLarge());
   }
 
-  private void deliver(
-      Scope scope,
-      DeliveryScope snapshot,
-      List<ModelObject> objects,
-      DeliveryMemo memo,
-      Consumer<Fact> facts) {
-    snapshot.compute(objects, memo, facts);
-    if (!environment.isAudit() && !context.router().recordLookups(snapshot)) {
-      organisation.backlog.repeat(scope);
-    }
+  /** Returns rules that also tell the router what the scope has looked up. */
+  private Rules deliver(Scope scope, DeliveryScope snapshot, Rules rules) {
+    return facts -> {
+      rules.compute(facts);
+      if (!environment.isAudit() && !context.router().recordLookups(snapshot)) {
+        organisation.backlog.repeat(scope);
+      }
+    };
   }
 
   /**

@@ -2,7 +2,8 @@ package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.facts.DeliveryMemo;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.scope.ScopeRouter;
 import dev.hookline.model.Issue;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,7 @@ class ScopeCacheIT extends FactStoreFixture {
     StoredRows noRows =
         StoredRows.read(writer, List.of(FIRST), Set.of(), Conditions.ALL, estimate -> {})
             .get(FIRST);
-    return new ScopeCache.Entry(Map.of(), objects, new DeliveryMemo(), noRows, bytes);
+    return new ScopeCache.Entry(
+        Map.of(), objects, new ScopeRouter("acme", Catalog.DEFAULT).scope(""), noRows, bytes);
   }
 }

@@ -4,8 +4,6 @@ import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
-import dev.hookline.facts.issue.IssueLinks;
-import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.LeadTime;
 import dev.hookline.facts.review.ReviewTimes;
 import dev.hookline.facts.row.ChangeFact;
@@ -15,71 +13,59 @@ import dev.hookline.facts.row.RepositoryRef;
 import dev.hookline.facts.row.SharedChangeFact;
 import dev.hookline.model.Commit;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of one repository's changes, pull requests and reviews. */
+/** Makes the rows of one repository's changes and pull requests. */
 final class ChangeRows {
   private final String org;
-  private final People people;
-  private final Changes changes;
+  private final Names names;
   private final RepositoryObjects repository;
-  private final IssueLinks issues;
   private final ServiceLinks links;
-  private final LiveStates states;
   private final CommitPages commitPages;
   private final PullRequestRows pullRequests;
+  private final ReviewRows reviews;
 
-  ChangeRows(
-      String org,
-      People people,
-      Changes changes,
-      IssueLinks issues,
-      ServiceLinks links,
-      LiveStates states) {
+  ChangeRows(String org, Names names, Changes changes, ServiceLinks links, ReviewRows reviews) {
     this.org = org;
-    this.people = people;
-    this.changes = changes;
+    this.names = names;
     this.repository = changes.history().repository();
-    this.issues = issues;
     this.links = links;
-    this.states = states;
     this.commitPages = new CommitPages(changes.history());
-    this.pullRequests = new PullRequestRows(org, people, changes, issues, links);
+    this.pullRequests = new PullRequestRows(org, names, changes, links);
+    this.reviews = reviews;
   }
 
-  void addTo(Consumer<Fact> rows) {
-    ReviewRows reviews = new ReviewRows(org, people, repository);
-    Map<Long, List<String>> servicesByNumber = new HashMap<>();
-    for (Change change : changes.all()) {
-      PullRequestHistory request = change.request();
-      if (request != null) {
-        ReviewTimes times = reviews.timesOf(request);
-        PullRequestFact row = pullRequests.row(request, change, times);
-        Instant firstCommitAt = row.lifecycle().firstCommitAt();
-        rows.accept(row);
-        servicesByNumber.put(row.number(), row.services());
-        add(
-            rows,
-            change,
-            mergedRow(change, row),
-            deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, deployedAt));
-      } else if (!change.isOnlyRevert()) {
-        add(rows, change, commitRow(change), deployedAt -> LeadTime.ofCommit(change, deployedAt));
-      }
+  /** Returns the rows of a change, and of its pull request. */
+  List<Fact> of(Change change) {
+    List<Fact> rows = new ArrayList<>();
+    PullRequestHistory request = change.request();
+    if (request != null) {
+      ReviewTimes times = reviews.timesOf(request);
+      PullRequestFact row = pullRequests.row(request, change, times);
+      Instant firstCommitAt = row.lifecycle().firstCommitAt();
+      rows.add(row);
+      add(
+          rows::add,
+          change,
+          mergedRow(change, row),
+          deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, deployedAt));
+    } else if (!change.isOnlyRevert()) {
+      add(
+          rows::add,
+          change,
+          commitRow(change),
+          deployedAt -> LeadTime.ofCommit(change, deployedAt));
     }
-    for (PullRequestHistory request : changes.history().requests()) {
-      if (request.mergedAt() == null) {
-        PullRequestFact row = pullRequests.row(request, null, reviews.timesOf(request));
-        rows.accept(row);
-        servicesByNumber.put(row.number(), row.services());
-      }
-    }
-    reviews.all(servicesByNumber).forEach(rows);
+    return rows;
+  }
+
+  /** Returns the row of a pull request that is not merged. */
+  List<Fact> ofUnmerged(PullRequestHistory request) {
+    return List.of(pullRequests.row(request, null, reviews.timesOf(request)));
   }
 
   /**
@@ -136,14 +122,14 @@ final class ChangeRows {
         change.mergedAt(),
         pullRequest.deployment(),
         pullRequest.leadTime(),
-        liveness(change),
+        links.liveness(change, this::keyOf),
         pullRequest.counted(),
         pullRequest.whyNot());
   }
 
   private ChangeFact commitRow(Change change) {
     Commit commit = change.commits().get(0);
-    Author author = Author.of(change, people);
+    Author author = Author.of(change, names.people());
     ServiceLinks.Shipment shipment = links.first(change, author.isBot());
     String url = commitPages.urlOf(commit.sha());
     return new ChangeFact(
@@ -155,28 +141,14 @@ final class ChangeRows {
         change.title(),
         author.columns(null, change.commits()),
         links.servicesOf(change),
-        issues.of(repository.name(), null, change.commits()),
+        names.issuesOf(repository.name(), null, change.commits()),
         Change.writtenAt(commit),
         change.mergedAt(),
         shipment.deployment(),
         LeadTime.ofCommit(change, shipment.deployment().deployedAt()),
-        liveness(change),
+        links.liveness(change, this::keyOf),
         shipment.whyNot() == null,
         shipment.whyNot());
-  }
-
-  private ChangeFact.Liveness liveness(Change change) {
-    LiveStates.State state = states.of(change);
-    Change revert = state.revert();
-    return new ChangeFact.Liveness(
-        state.deploymentKeys(),
-        state.liveServices(),
-        state.pendingServices(),
-        !state.liveServices().isEmpty(),
-        state.isCertainlyLive(),
-        revert == null ? null : revert.mergedAt(),
-        revert == null ? null : keyOf(revert),
-        state.failed());
   }
 
   private String keyOf(Change change) {

@@ -2,8 +2,8 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
-import dev.hookline.model.PullRequest;
-import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,22 +12,21 @@ final class CommitPages {
   private static final Pattern REQUEST_PAGE =
       Pattern.compile("(https?://.+)/(?:pull|merge_requests)/\\d+");
 
-  private final String address;
+  private final Supplier<String> address;
 
-  /** Takes the newest pull request, because the repository may have been renamed. */
   CommitPages(History history) {
-    this.address =
-        history.requests().stream()
-            .map(PullRequestHistory::latest)
-            .max(Comparator.comparingLong(PullRequest::number))
-            .map(request -> REQUEST_PAGE.matcher(request.url()))
-            .filter(Matcher::matches)
-            .map(page -> page.group(1))
-            .orElse("");
+    this.address = history.flow().watch(() -> addressOf(history.requests().byNumber()));
   }
 
   /** Returns an empty text if the address is not known. */
   String urlOf(String sha) {
-    return address.isEmpty() ? "" : address + "/commit/" + sha;
+    return address.get().isEmpty() ? "" : address.get() + "/commit/" + sha;
+  }
+
+  /** Takes the newest pull request, because the repository may have been renamed. */
+  private static String addressOf(List<PullRequestHistory> requests) {
+    String url = requests.isEmpty() ? "" : requests.get(requests.size() - 1).latest().url();
+    Matcher page = REQUEST_PAGE.matcher(url);
+    return page.matches() ? page.group(1) : "";
   }
 }

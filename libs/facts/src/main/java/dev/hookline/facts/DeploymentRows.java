@@ -1,80 +1,144 @@
 package dev.hookline.facts;
 
+import dev.hookline.facts.change.Change;
 import dev.hookline.facts.deployment.Deployment;
 import dev.hookline.facts.deployment.Rollout;
 import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.Service;
 import dev.hookline.facts.failure.Corrections;
 import dev.hookline.facts.failure.Outcome;
 import dev.hookline.facts.failure.Outcomes;
 import dev.hookline.facts.graph.RepositoryObjects;
-import dev.hookline.facts.people.People;
+import dev.hookline.facts.incremental.Input;
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.FactSink;
 import dev.hookline.facts.row.RepositoryRef;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of one service's deployments. */
+/** Makes the rows of one repository's deployments. */
 final class DeploymentRows {
   private static final Set<String> FINAL_STATES =
       Set.of("failure", "error", "cancelled", "timed_out", "skipped");
 
-  private final String org;
-  private final People people;
-  private final Rollouts rollouts;
-  private final Outcomes outcomes;
-  private final Corrections corrections;
-  private final Map<Rollout, List<String>> teams = new HashMap<>();
+  /**
+   * All that a deployment's row is made of, apart from people. It is cheap to build and to compare.
+   *
+   * @param first the first success of its rollout; null if it is in no rollout
+   * @param changes the changes of its rollout
+   * @param correction the reason of the correction that applies to it, or null
+   */
+  private record Judged(
+      String service,
+      Deployment deployment,
+      @Nullable Deployment first,
+      List<Change> changes,
+      boolean isRollback,
+      Outcome outcome,
+      @Nullable String correction) {
 
-  DeploymentRows(
-      String org, People people, Rollouts rollouts, Outcomes outcomes, Corrections corrections) {
-    this.org = org;
-    this.people = people;
-    this.rollouts = rollouts;
-    this.outcomes = outcomes;
-    this.corrections = corrections;
+    @Override
+    public int hashCode() {
+      return 31 * service.hashCode() + deployment.id().hashCode();
+    }
   }
 
-  void addTo(Consumer<Fact> rows) {
-    for (Rollouts.Success success : rollouts.successes()) {
-      rows.accept(row(success.deployment(), success.key(), success.rollout()));
+  /** The successes, or the other deployments, of a service. They mostly change at their end. */
+  private final class Series {
+    final Input<Judged> known = new Input<>();
+    final Runnable publisher =
+        known.relation(repository.flow()).publish(DeploymentRows.this::of, sink::add);
+    final List<Judged> next = new ArrayList<>();
+  }
+
+  private final String org;
+  private final Names names;
+  private final RepositoryObjects repository;
+  private final FactSink sink;
+
+  /** The successes sort last, so a deployment that succeeds finds its row free. */
+  private final Map<String, Series> allSeries = new TreeMap<>();
+
+  DeploymentRows(String org, Names names, RepositoryObjects repository, FactSink sink) {
+    this.org = org;
+    this.names = names;
+    this.repository = repository;
+    this.sink = sink;
+  }
+
+  /** Publishes the deployments that were added since the last call, and retracts all others. */
+  void publish() {
+    for (Series series : allSeries.values()) {
+      series.known.replaceAll(series.next);
+      series.next.clear();
+      series.publisher.run();
     }
-    for (Deployment deployment : rollouts.service().deployments()) {
+  }
+
+  /** Adds the deployments of a service. */
+  void add(Rollouts rollouts, Outcomes outcomes, Corrections corrections) {
+    Service service = rollouts.service();
+    List<Judged> others = seriesOf("others of " + service.name());
+    List<Judged> successes = seriesOf("successes of " + service.name());
+    for (Rollouts.Success success : rollouts.successes()) {
+      Rollout rollout = success.rollout();
+      successes.add(
+          new Judged(
+              service.name(),
+              success.deployment(),
+              rollout.first(),
+              rollout.changes(),
+              rollout.isRollback(),
+              outcomes.of(rollout),
+              corrections.reasonFor(service, success.deployment(), rollout)));
+    }
+    for (Deployment deployment : service.deployments()) {
       if (!deployment.isLive()) {
-        rows.accept(row(deployment, rollouts.service().keyOf(deployment), /* rollout= */ null));
+        String correction = corrections.reasonFor(service, deployment, /* rollout= */ null);
+        others.add(
+            new Judged(
+                service.name(), deployment, null, List.of(), false, Outcome.NONE, correction));
       }
     }
   }
 
-  private DeploymentFact row(Deployment deployment, String key, @Nullable Rollout rollout) {
-    RepositoryObjects repository = rollouts.service().changes().history().repository();
-    String whyNot = whyNot(deployment, rollout);
-    return new DeploymentFact(
-        org,
-        new RepositoryRef(deployment.source(), repository.id(), repository.name()),
-        rollouts.service().name(),
-        deployment.id(),
-        new DeploymentFact.Ids(deployment.method(), key, deployment.entityId(), deployment.url()),
-        new DeploymentFact.Target(
-            deployment.environment(),
-            deployment.isProduction(),
-            deployment.production().decidedBy().label()),
-        deployment.code().sha().isEmpty() ? null : deployment.code().sha(),
-        deployment.code().isGuess(),
-        status(deployment),
-        rollout == null ? DeploymentFact.InRollout.NONE : inRollout(rollout),
-        stability(rollout),
-        whyNot == null,
-        whyNot,
-        corrections.reasonFor(rollouts.service(), deployment, rollout));
+  private List<Judged> seriesOf(String name) {
+    return allSeries.computeIfAbsent(name, unused -> new Series()).next;
+  }
+
+  private List<Fact> of(Judged judged) {
+    Deployment deployment = judged.deployment();
+    String key = Service.keyOf(repository.id(), judged.service(), deployment);
+    String whyNot = whyNot(deployment, judged.first());
+    return List.of(
+        new DeploymentFact(
+            org,
+            new RepositoryRef(deployment.source(), repository.id(), repository.name()),
+            judged.service(),
+            deployment.id(),
+            new DeploymentFact.Ids(
+                deployment.method(), key, deployment.entityId(), deployment.url()),
+            new DeploymentFact.Target(
+                deployment.environment(),
+                deployment.isProduction(),
+                deployment.production().decidedBy().label()),
+            deployment.code().sha().isEmpty() ? null : deployment.code().sha(),
+            deployment.code().isGuess(),
+            status(deployment),
+            inRollout(judged),
+            stability(judged.outcome(), judged.first()),
+            whyNot == null,
+            whyNot,
+            judged.correction()));
   }
 
   private static DeploymentFact.Status status(Deployment deployment) {
@@ -86,21 +150,22 @@ final class DeploymentRows {
         progress.failures().isEmpty() ? null : Collections.max(progress.failures()));
   }
 
-  private DeploymentFact.InRollout inRollout(Rollout rollout) {
+  private DeploymentFact.InRollout inRollout(Judged judged) {
+    if (judged.first() == null) {
+      return DeploymentFact.InRollout.NONE;
+    }
+    SortedSet<String> teams = new TreeSet<>();
+    judged.changes().forEach(change -> teams.addAll(Author.of(change, names.people()).teams()));
     return new DeploymentFact.InRollout(
-        rollout.first().id(),
-        teams.computeIfAbsent(rollout, this::teamsOf),
-        rollout.changes().size(),
-        rollout.isRollback());
+        judged.first().id(), List.copyOf(teams), judged.changes().size(), judged.isRollback());
   }
 
-  private DeploymentFact.Stability stability(@Nullable Rollout rollout) {
-    Outcome outcome = rollout == null ? Outcome.NONE : outcomes.of(rollout);
+  private static DeploymentFact.Stability stability(Outcome outcome, @Nullable Deployment first) {
     Instant recoveredAt = outcome.recoveredAt();
     Long recoverySeconds =
-        rollout == null || recoveredAt == null
+        first == null || recoveredAt == null
             ? null
-            : recoveredAt.getEpochSecond() - rollout.at().getEpochSecond();
+            : recoveredAt.getEpochSecond() - first.liveAt().getEpochSecond();
     return new DeploymentFact.Stability(
         outcome.failure() != null,
         outcome.failure(),
@@ -110,15 +175,9 @@ final class DeploymentRows {
         outcome.isRework());
   }
 
-  private List<String> teamsOf(Rollout rollout) {
-    SortedSet<String> names = new TreeSet<>();
-    rollout.changes().forEach(change -> names.addAll(Author.of(change, people).teams()));
-    return List.copyOf(names);
-  }
-
-  private static @Nullable String whyNot(Deployment deployment, @Nullable Rollout rollout) {
-    if (rollout != null) {
-      return rollout.first().equals(deployment) ? null : "same rollout";
+  private static @Nullable String whyNot(Deployment deployment, @Nullable Deployment first) {
+    if (first != null) {
+      return first.equals(deployment) ? null : "same rollout";
     }
     if (!deployment.isProduction()) {
       return deployment.production().whyNot();

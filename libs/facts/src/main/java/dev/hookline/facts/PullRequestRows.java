@@ -5,8 +5,6 @@ import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.graph.Timeline;
-import dev.hookline.facts.issue.IssueLinks;
-import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.LeadTime;
 import dev.hookline.facts.review.ReviewTimes;
 import dev.hookline.facts.row.FirstDeployment;
@@ -26,20 +24,17 @@ final class PullRequestRows {
   private static final int MAX_SHAS = 250;
 
   private final String org;
-  private final People people;
+  private final Names names;
   private final Changes changes;
   private final RepositoryRef repository;
-  private final IssueLinks issues;
   private final ServiceLinks links;
 
-  PullRequestRows(
-      String org, People people, Changes changes, IssueLinks issues, ServiceLinks links) {
+  PullRequestRows(String org, Names names, Changes changes, ServiceLinks links) {
     RepositoryObjects objects = changes.history().repository();
     this.org = org;
-    this.people = people;
+    this.names = names;
     this.changes = changes;
     this.repository = new RepositoryRef(objects.source(), objects.id(), objects.name());
-    this.issues = issues;
     this.links = links;
   }
 
@@ -50,7 +45,7 @@ final class PullRequestRows {
    */
   PullRequestFact row(PullRequestHistory request, @Nullable Change change, ReviewTimes times) {
     PullRequest latest = request.latest();
-    Author author = Author.of(latest, people);
+    Author author = Author.of(latest, names.people());
     List<Commit> ownCommits = change == null ? changes.branchCommits(request) : change.commits();
     // The commits of a promotion are those of other changes.
     List<Commit> commits =
@@ -69,7 +64,7 @@ final class PullRequestRows {
         latest.authorId().isEmpty() ? null : latest.authorId(),
         author.columns(latest, commits),
         change == null ? links.servicesOf(ownCommits) : links.servicesOf(change),
-        issues.of(repository.repoName(), latest, commits),
+        names.issuesOf(repository.repoName(), latest, commits),
         new PullRequestFact.Branch(
             latest.baseRef(), latest.headRef(), latest.headSha(), shasOf(request, commits)),
         new PullRequestFact.Lifecycle(
@@ -116,7 +111,7 @@ final class PullRequestRows {
   private List<Commit> withHeadAndMerge(PullRequestHistory request, List<Commit> ownCommits) {
     List<Commit> commits = new ArrayList<>(ownCommits);
     for (String sha : List.of(request.latest().headSha(), mergeCommitOf(request))) {
-      Commit commit = changes.history().log().commits().get(sha);
+      Commit commit = changes.history().log().commit(sha);
       if (commit != null) {
         commits.add(commit);
       }

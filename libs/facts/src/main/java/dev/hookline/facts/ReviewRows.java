@@ -1,65 +1,81 @@
 package dev.hookline.facts;
 
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
+import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.ReviewTimes;
+import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.ReviewFact;
 import dev.hookline.model.Review;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
-/** Holds the reviews of one repository that count, and makes their rows. */
+/** Finds the reviews of one repository that count, and makes their rows. */
 final class ReviewRows {
   private final String org;
-  private final People people;
-  private final RepositoryObjects repository;
-  private final List<Review> reviews;
-  private final Map<Long, List<Review>> reviewsByNumber;
+  private final Names names;
+  private final Changes changes;
+  private final ServiceLinks links;
+  private final Index<Long, Review> byNumber;
+  private final Index<Long, PullRequestHistory> unmergedByNumber;
 
-  ReviewRows(String org, People people, RepositoryObjects repository) {
+  ReviewRows(String org, Names names, Changes changes, ServiceLinks links) {
+    History history = changes.history();
     this.org = org;
-    this.people = people;
-    this.repository = repository;
-    this.reviews =
-        repository
-            .all(Review.class)
-            .filter(review -> ReviewTimes.counts(review, people))
-            .sorted(
-                Comparator.comparingLong(Review::number)
-                    .thenComparingLong(Review::id)
-                    .thenComparing(Review::submittedAt))
-            .toList();
-    this.reviewsByNumber = reviews.stream().collect(Collectors.groupingBy(Review::number));
+    this.names = names;
+    this.changes = changes;
+    this.links = links;
+    this.byNumber =
+        history
+            .repository()
+            .relation(Review.class)
+            .index(Review::number, Comparator.comparingLong(Review::id));
+    this.unmergedByNumber =
+        history
+            .requests()
+            .unmerged()
+            .index(request -> request.latest().number(), PullRequestHistory.BY_MERGE);
   }
 
   ReviewTimes timesOf(PullRequestHistory request) {
-    List<Review> ofRequest = reviewsByNumber.getOrDefault(request.latest().number(), List.of());
-    return ReviewTimes.of(request, ofRequest, people);
+    List<Review> reviews = new ArrayList<>(byNumber.get(request.latest().number()));
+    reviews.removeIf(review -> !ReviewTimes.counts(review, names.people()));
+    return ReviewTimes.of(request, reviews, names.people());
   }
 
-  /** Returns a row for each review. A comment gets no row. */
-  List<ReviewFact> all(Map<Long, List<String>> servicesByNumber) {
-    return reviews.stream()
-        .filter(review -> review.kind().equals("review"))
-        .map(review -> row(review, servicesByNumber.getOrDefault(review.number(), List.of())))
-        .toList();
-  }
-
-  private ReviewFact row(Review review, List<String> services) {
+  /** Returns the row of a review. A comment gets no row. */
+  List<Fact> of(Review review) {
+    People people = names.people();
+    if (!review.kind().equals("review") || !ReviewTimes.counts(review, people)) {
+      return List.of();
+    }
+    RepositoryObjects repository = changes.history().repository();
     People.Identity reviewer = ReviewTimes.reviewerOf(review, people);
-    return new ReviewFact(
-        org,
-        repository.source(),
-        repository.id(),
-        review.number(),
-        review.id(),
-        review.submittedAt(),
-        review.state(),
-        reviewer.person(),
-        people.teams(reviewer, review.submittedAt()),
-        services);
+    return List.of(
+        new ReviewFact(
+            org,
+            repository.source(),
+            repository.id(),
+            review.number(),
+            review.id(),
+            review.submittedAt(),
+            review.state(),
+            reviewer.person(),
+            people.teams(reviewer, review.submittedAt()),
+            servicesOf(review.number())));
+  }
+
+  private List<String> servicesOf(long number) {
+    PullRequestHistory unmerged = unmergedByNumber.last(number);
+    if (unmerged != null) {
+      return links.servicesOf(changes.branchCommits(unmerged));
+    }
+    Change change = changes.withNumber(Long.toString(number));
+    return change == null ? List.of() : links.servicesOf(change);
   }
 }

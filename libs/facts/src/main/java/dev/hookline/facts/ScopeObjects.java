@@ -5,11 +5,11 @@ import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.failure.Suspects;
+import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.issue.IssueFacts;
 import dev.hookline.facts.row.IssueFact;
 import dev.hookline.facts.scope.RepositoryKey;
-import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
@@ -17,58 +17,45 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Repository;
-import dev.hookline.model.TeamChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The input of the delivery rules, grouped by repository. */
+/** The input of the delivery rules: the repositories of a scope, and the objects routed to it. */
 public final class ScopeObjects {
-  private static final Set<Class<?>> WITHOUT_REPOSITORY =
-      Set.of(
-          DeploymentReport.class,
-          Incident.class,
-          IncidentReport.class,
-          Issue.class,
-          IssueTransition.class,
-          Account.class,
-          TeamChange.class);
-
   private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
+
+  /** The original, the name and the default branch of each repository that an event has named. */
+  private final Map<String, List<String>> layout = new HashMap<>();
+
+  private final Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
   private final Catalog catalog;
   private final ServiceDirectory directory;
   private final List<IncidentCandidate> incidents;
 
   /**
-   * Groups the objects of a scope.
+   * Creates a scope whose repositories have no objects yet.
    *
-   * @param keys the scope's repositories, also those without objects
+   * @param keys the scope's repositories
+   * @param routed its incidents, reports, issues and their transitions
    */
   public ScopeObjects(
       Catalog catalog,
       ServiceDirectory directory,
       Collection<String> keys,
-      Collection<? extends ModelObject> objects) {
+      Collection<? extends ModelObject> routed) {
     this.catalog = catalog;
     this.directory = directory;
     repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
     keys.forEach(this::addRepository);
-    Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
-    for (ModelObject object : objects) {
-      if (WITHOUT_REPOSITORY.contains(object.getClass())) {
-        withoutRepository.add(object);
-      } else if (!(object instanceof Repository)) {
-        byKey.computeIfAbsent(RepositoryKey.of(object), this::repository).add(object);
-      }
-    }
+    routed.forEach(withoutRepository::add);
     incidents = findIncidents();
     // A correction can move an incident here. Its row still names the services of its own scope.
     for (Suspects suspects :
@@ -78,27 +65,37 @@ public final class ScopeObjects {
     }
   }
 
-  /** Takes the objects of a whole organisation as one scope. */
-  static ScopeObjects ofOrganisation(Catalog catalog, Collection<? extends ModelObject> objects) {
-    ServiceDirectory directory =
-        new ServiceDirectory(
-            catalog, only(Repository.class, objects), only(DeploymentReport.class, objects));
-    return new ScopeObjects(
-        catalog, directory, directory.repositoryNames().all().keySet(), objects);
+  /** Adds an object of a repository. */
+  void add(ModelObject object) {
+    byKey.computeIfAbsent(RepositoryKey.of(object), this::repository).add(object);
   }
 
-  private static <T> List<T> only(Class<T> type, Collection<? extends ModelObject> objects) {
-    return objects.stream().filter(type::isInstance).map(type::cast).toList();
+  void remove(ModelObject object) {
+    byKey.get(RepositoryKey.of(object)).remove(object);
+  }
+
+  /**
+   * Returns whether a newer scope has the same repositories, and the objects are of their
+   * providers.
+   */
+  boolean canFollow(ScopeObjects newer, List<ModelObject> objects) {
+    return catalog.equals(newer.catalog)
+        && layout.equals(newer.layout)
+        && objects.stream()
+            .map(RepositoryKey::of)
+            .allMatch(
+                key -> layout.containsKey(key.text()) && !key.source().equals(CloneObjects.SOURCE));
   }
 
   /** Adds a repository that an event has named. A Jira project has no code and no services. */
   private void addRepository(String key) {
     String original = directory.originalOf(key);
     Repository newest = directory.repositoryNames().withKey(original);
-    if (newest != null
-        && !newest.origin().source().equals("jira")
-        && !repositories.containsKey(original)) {
-      repository(RepositoryKey.of(newest)).add(newest);
+    if (newest != null && !newest.origin().source().equals("jira")) {
+      layout.put(key, List.of(original, newest.name(), newest.defaultBranch()));
+      if (!repositories.containsKey(original)) {
+        repository(RepositoryKey.of(newest)).add(newest);
+      }
     }
   }
 
@@ -106,6 +103,10 @@ public final class ScopeObjects {
     return repositories.computeIfAbsent(
         directory.originalOf(key.text()),
         unused -> new RepositoryObjects(key.source(), key.repoId()));
+  }
+
+  Catalog catalog() {
+    return catalog;
   }
 
   /** Returns the objects by the key of their repository, with an empty unknown repository. */

@@ -1,21 +1,30 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.Revert;
 import dev.hookline.facts.deployment.DeploymentLink;
 import dev.hookline.facts.deployment.Service;
+import dev.hookline.facts.incremental.Dataflow;
+import dev.hookline.facts.row.ChangeFact;
 import dev.hookline.facts.row.FirstDeployment;
 import dev.hookline.model.Commit;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which services a change of one repository belongs to, and when they deployed it. */
+/**
+ * Tells which services a change of one repository belongs to, when they deployed it, and where it
+ * is now. A rule that asks about a change runs again if an update changes the answer.
+ */
 final class ServiceLinks {
 
   /**
@@ -25,39 +34,95 @@ final class ServiceLinks {
    */
   record Shipment(FirstDeployment deployment, @Nullable String whyNot) {}
 
-  private final boolean hasManifests;
-  private final List<Service> services = new ArrayList<>();
-  private final Map<Change, DeploymentLink> firstLinks = new HashMap<>();
-  private final Map<String, List<Map<Change, DeploymentLink>>> linksByService = new HashMap<>();
+  /** The key of what all changes depend on. Each other key is the index of a change. */
+  private static final String SERVICES = "services";
 
-  ServiceLinks(boolean hasManifests) {
-    this.hasManifests = hasManifests;
+  private final Changes changes;
+  private final Dataflow.Keys keys;
+  private List<Shipments> services = List.of();
+  private Map<Change, Change> mergedReverts = Map.of();
+  private boolean hasManifests;
+
+  ServiceLinks(Changes changes) {
+    this.changes = changes;
+    this.keys = changes.history().flow().newKeys();
   }
 
-  void addService(Service service, Map<Change, DeploymentLink> links) {
-    services.add(service);
-    linksByService.computeIfAbsent(service.name(), name -> new ArrayList<>()).add(links);
-    links.forEach((change, link) -> firstLinks.merge(change, link, ServiceLinks::earlier));
-  }
-
-  private static DeploymentLink earlier(DeploymentLink known, DeploymentLink added) {
-    return added.at().isBefore(known.at()) ? added : known;
+  /** Takes the state of an update, with the repository's reverts oldest first. */
+  void update(List<Shipments> newServices, List<Revert> reverts, boolean hasManifestsNow) {
+    BitSet differences = new BitSet();
+    if (hasManifests != hasManifestsNow || !outlines(services).equals(outlines(newServices))) {
+      keys.change(SERVICES);
+    } else {
+      for (int i = 0; i < services.size(); i++) {
+        newServices.get(i).addDifferences(services.get(i), differences);
+      }
+    }
+    Map<Change, Change> newReverts = Revert.inEffect(reverts, revert -> true);
+    Stream.concat(mergedReverts.keySet().stream(), newReverts.keySet().stream())
+        .filter(original -> !Objects.equals(mergedReverts.get(original), newReverts.get(original)))
+        .forEach(original -> differences.set(original.index()));
+    differences.stream().forEach(keys::change);
+    services = newServices;
+    mergedReverts = newReverts;
+    hasManifests = hasManifestsNow;
   }
 
   /** Returns the first deployment by any service. It ends the organisation's lead time. */
   Shipment first(Change change, boolean isByBot) {
-    return shipment(change, isByBot, firstLinks.get(change), null);
+    return by(null, change, isByBot);
   }
 
-  /** Returns the first deployment by one of the change's services. */
-  Shipment by(String service, Change change, boolean isByBot) {
+  /** Returns the first deployment by one of the change's services, or by any if it is null. */
+  Shipment by(@Nullable String service, Change change, boolean isByBot) {
     // Groups of services that nothing tells apart all have the name of the repository.
-    DeploymentLink link =
-        linksByService.getOrDefault(service, List.of()).stream()
-            .flatMap(links -> Stream.ofNullable(links.get(change)))
-            .reduce(ServiceLinks::earlier)
-            .orElse(null);
-    return shipment(change, isByBot, link, service);
+    DeploymentLink first = null;
+    for (Shipments shipments : covering(change)) {
+      DeploymentLink link = shipments.linkOf(change);
+      if (link != null && (service == null || service.equals(link.service()))) {
+        first = first == null || link.at().isBefore(first.at()) ? link : first;
+      }
+    }
+    return shipment(change, isByBot, first, service);
+  }
+
+  /**
+   * Returns whether a change is live, not yet deployed, or taken back.
+   *
+   * @param keyOf returns the {@code change_key} of the change that reverts it
+   */
+  ChangeFact.Liveness liveness(Change change, Function<Change, String> keyOf) {
+    SortedSet<String> deploymentKeys = new TreeSet<>();
+    SortedSet<String> live = new TreeSet<>();
+    SortedSet<String> pending = new TreeSet<>();
+    Change revert = mergedReverts.get(change);
+    boolean failed = false;
+    boolean isGuess = false;
+    for (Shipments shipments : covering(change)) {
+      DeploymentLink link = shipments.linkOf(change);
+      if (link != null) {
+        deploymentKeys.add(link.key());
+      }
+      if (shipments.live().get(change.index())) {
+        live.add(shipments.service().name());
+        isGuess |= !shipments.certain().get(change.index());
+      }
+      if (shipments.pending().get(change.index())
+          && revert == null
+          && changes.whyNot(change) == null) {
+        pending.add(shipments.service().name());
+      }
+      failed |= shipments.failed().get(change.index());
+    }
+    return new ChangeFact.Liveness(
+        List.copyOf(deploymentKeys),
+        List.copyOf(live),
+        List.copyOf(pending),
+        !live.isEmpty(),
+        !live.isEmpty() && !isGuess,
+        revert == null ? null : revert.mergedAt(),
+        revert == null ? null : keyOf.apply(revert),
+        failed);
   }
 
   private Shipment shipment(
@@ -83,18 +148,36 @@ final class ServiceLinks {
   }
 
   private List<String> servicesWhere(Predicate<Service> covers) {
+    keys.read(SERVICES);
     SortedSet<String> names = new TreeSet<>();
-    for (Service service : services) {
-      if (covers.test(service)) {
-        names.add(service.name());
+    for (Shipments shipments : services) {
+      if (covers.test(shipments.service())) {
+        names.add(shipments.service().name());
       }
     }
     return List.copyOf(names);
   }
 
+  private List<Shipments> covering(Change change) {
+    keys.read(SERVICES);
+    keys.read(change.index());
+    List<Shipments> covering = new ArrayList<>();
+    for (Shipments shipments : services) {
+      if (shipments.service().covers(change)) {
+        covering.add(shipments);
+      }
+    }
+    return covering;
+  }
+
+  private static List<List<Object>> outlines(List<Shipments> services) {
+    return services.stream().map(shipments -> shipments.service().outline()).toList();
+  }
+
   private @Nullable String whyNot(Change change, boolean isByBot, @Nullable DeploymentLink link) {
-    if (change.whyNot() != null) {
-      return change.whyNot();
+    String whyNot = changes.whyNot(change);
+    if (whyNot != null) {
+      return whyNot;
     }
     if (isByBot) {
       return "bot";
@@ -102,7 +185,7 @@ final class ServiceLinks {
     if (link != null) {
       return link.isOld() ? "before the first deployment" : null;
     }
-    if (services.stream().anyMatch(service -> service.covers(change))) {
+    if (!covering(change).isEmpty()) {
       return "not deployed yet";
     }
     return hasManifests ? "change of manifests" : "in no service's paths";

@@ -50,8 +50,9 @@ record CaseRows(List<Fact> facts) {
     for (int seed = 0; seed < SHUFFLES; seed++) {
       assertThat(compute(catalog, TestObjects.of(shuffle(deliveries, new Random(seed)))))
           .as("%s, shuffled with seed %d", name, seed)
-          .containsExactlyElementsOf(facts);
+          .containsExactlyInAnyOrderElementsOf(facts);
     }
+    Increments.assertEqualToNewComputations(catalog, TestObjects.of(deliveries), new Random(1));
     return new CaseRows(facts);
   }
 

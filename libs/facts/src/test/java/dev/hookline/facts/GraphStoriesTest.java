@@ -94,6 +94,19 @@ class GraphStoriesTest {
         .containsExactly("#1 in 1 by commit, live", "#2 in 2 by commit", "#3 in 3 by commit, live");
   }
 
+  @ParameterizedTest
+  @CsvSource({"prod-eu, prod-us", "prod-us, prod-eu"})
+  void aChangeIsCertainlyLiveIfOneRegionCertainlyRunsIt(String certain, String guessed) {
+    Story story = new Story("github");
+    story.squash(1, "main", "file");
+    story.deploy("m1", "main", certain, "success");
+    story.deploy("unknown commit", "main", guessed, "success");
+
+    assertThat(story.rows("").all(ChangeFact.class))
+        .extracting(row -> row.liveness().isCertainlyLive())
+        .containsExactly(true);
+  }
+
   @Test
   void aChangeIsLiveWhileOneRegionRunsIt() {
     Story story = oneLiveAndOneWaiting("github");

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,8 +73,11 @@ class RealHistoriesTest {
         .allSatisfy(RealHistoriesTest::assertPartsAddUp);
 
     Collections.shuffle(objects, new Random(1));
-    assertThat(DeliveryFacts.compute(TestObjects.ORG, catalog, people, objects).all())
-        .isEqualTo(facts.all());
+    assertThat(Set.copyOf(DeliveryFacts.compute(TestObjects.ORG, catalog, people, objects).all()))
+        .isEqualTo(Set.copyOf(facts.all()));
+    Increments increments = new Increments(catalog);
+    increments.check(objects.subList(objects.size() / 50, objects.size()));
+    increments.check(objects);
   }
 
   private static void assertPartsAddUp(ChangeFact row) {

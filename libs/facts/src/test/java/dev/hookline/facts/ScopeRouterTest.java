@@ -71,10 +71,7 @@ class ScopeRouterTest {
   void aScopeIsComputedAgainIfAnAnswerChangedDuringItsComputation() {
     Store store = withCommitBy("mira");
     DeliveryScope scope = store.router.scope("github:1");
-    scope.compute(
-        List.of(store.objects.get("push"), store.objects.get("commit")),
-        new DeliveryMemo(),
-        row -> {});
+    scope.compute(List.of(store.objects.get("push"), store.objects.get("commit")), row -> () -> {});
 
     store.put(Map.of("jan", new Account(at(2), "3", "jan", "human")));
     assertThat(store.router.recordLookups(scope)).isTrue();

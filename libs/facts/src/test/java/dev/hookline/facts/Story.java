@@ -7,10 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.facts.TestObjects.Delivery;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.people.People;
-import dev.hookline.facts.row.Fact;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
-import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import java.io.IOException;
@@ -23,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 
@@ -306,25 +305,11 @@ final class Story {
     CaseRows rows =
         new CaseRows(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all());
     Collections.reverse(all);
-    assertThat(rowsWithUsedMemo(catalog, people, all))
-        .containsExactlyInAnyOrderElementsOf(rows.facts());
     assertThat(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all())
-        .isEqualTo(rows.facts());
-    return rows;
-  }
-
-  /** The memo has seen the history without its people, and without every second status. */
-  private static List<Fact> rowsWithUsedMemo(
-      Catalog catalog, People people, List<ModelObject> all) {
-    List<ModelObject> earlier =
-        all.stream()
-            .filter(object -> !(object instanceof DeploymentStatus status && status.id() % 2 == 0))
-            .toList();
-    People nobody = People.of(Catalog.DEFAULT, List.of(), List.of());
-    DeliveryMemo memo = new DeliveryMemo();
-    DeliveryFacts.compute(TestObjects.ORG, catalog, nobody, earlier, memo, row -> {});
-    List<Fact> rows = new ArrayList<>();
-    DeliveryFacts.compute(TestObjects.ORG, catalog, people, all, memo, rows::add);
+        .containsExactlyInAnyOrderElementsOf(rows.facts());
+    if (all.size() < 1_000) {
+      Increments.assertEqualToNewComputations(catalog, all, new Random(1));
+    }
     return rows;
   }
 

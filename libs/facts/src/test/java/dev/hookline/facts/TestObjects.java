@@ -64,6 +64,11 @@ public final class TestObjects {
 
   /** Returns the newest objects of an organisation. Fails if a delivery is rejected. */
   public static List<ModelObject> of(String org, Collection<Delivery> deliveries) {
+    return newest(everyVersion(org, deliveries));
+  }
+
+  /** Returns a new list of the objects of each delivery, in order. */
+  public static List<ModelObject> everyVersion(String org, Collection<Delivery> deliveries) {
     List<ModelObject> objects = new ArrayList<>();
     for (Delivery delivery : deliveries) {
       String eventId = UUID.nameUUIDFromBytes(delivery.toString().getBytes(UTF_8)).toString();
@@ -75,7 +80,7 @@ public final class TestObjects {
                   delivery.receivedAt())
               .objects());
     }
-    return newest(objects);
+    return objects;
   }
 
   /** Keeps the highest version for each sorting key. Of equal versions, the last one wins. */

@@ -49,12 +49,18 @@ final class TestScopes {
             .filter(object -> scope.repositories().contains(RepositoryKey.of(object)))
             .toList();
     List<Fact> rows = new ArrayList<>();
-    scope.compute(own, new DeliveryMemo(), rows::add);
+    scope.compute(
+        own,
+        row -> {
+          rows.add(row);
+          return () -> {};
+        });
     assertThat(router.recordLookups(scope)).isTrue();
+    rows.sort(DeliveryFacts.ORDER);
     return rows;
   }
 
-  private static boolean isOfRepository(ModelObject object) {
+  static boolean isOfRepository(ModelObject object) {
     return !SHARED.contains(object.getClass());
   }
 }

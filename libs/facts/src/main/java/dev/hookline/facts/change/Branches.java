@@ -4,37 +4,49 @@ import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Tells which pushes belong to a pull request, and whether it is a promotion. */
 final class Branches {
   private static final int MAX_LATE_PUSHES = 20;
 
   private final History history;
-  private final Map<String, List<PullRequestHistory>> byBranch = new HashMap<>();
-  private final Map<String, List<PullRequestHistory>> byBase = new HashMap<>();
-  private final Map<String, List<PullRequestHistory>> byMergeCommit = new HashMap<>();
+  private final Index<String, PullRequestHistory> mergedByBranch;
 
   Branches(History history) {
     this.history = history;
-    for (PullRequestHistory request : history.merged()) {
-      if (!request.isFromFork()) {
-        Changes.addToIndex(byBranch, request.latest().headRef(), request);
-      }
-      Changes.addToIndex(byBase, request.latest().baseRef(), request);
-      Changes.addToIndex(byMergeCommit, request.sha(), request);
-    }
+    this.mergedByBranch =
+        history
+            .requests()
+            .merged()
+            .filter(request -> !request.isFromFork())
+            .index(PullRequestHistory::branch, PullRequestHistory.BY_MERGE);
   }
 
   boolean isMergeCommit(String sha) {
-    return byMergeCommit.containsKey(sha);
+    return !history.requests().mergedAs(sha).isEmpty();
+  }
+
+  /** Returns whether a pull request from a branch was merged that is no promotion. */
+  boolean isTopic(String branch) {
+    return mergedByBranch.get(branch).stream().anyMatch(request -> !isPromotion(request));
+  }
+
+  /**
+   * Returns the commits that a push lists after the previous merge commit, up to a merge commit.
+   */
+  List<Commit> cameWithMerge(String sha, BranchPush push) {
+    int end = push.positionOf(sha) + 1;
+    int start = end - 1;
+    while (start > 0 && !isMergeCommit(push.commits().get(start - 1).sha())) {
+      start--;
+    }
+    return push.commits().subList(start, end);
   }
 
   /**
@@ -43,10 +55,10 @@ final class Branches {
    */
   List<BranchPush> pushesOf(PullRequestHistory request) {
     String branch = request.branch();
-    List<PullRequestHistory> merges = byBranch.getOrDefault(branch, List.of());
+    List<PullRequestHistory> merges = mergedByBranch.get(branch);
     int earlierMerges = Timeline.countBefore(merges, PullRequestHistory::end, request.end());
     Instant since = earlierMerges == 0 ? Instant.MIN : merges.get(earlierMerges - 1).end();
-    List<BranchPush> pushes = history.log().to(branch);
+    List<BranchPush> pushes = history.branches().to(branch);
     int first = Timeline.countUntil(pushes, BranchPush::at, since);
     int end = endOfPushes(pushes, request);
     int start = Math.max(first, end - 1);
@@ -60,11 +72,11 @@ final class Branches {
    * Returns the index after a pull request's last push. A push that is dated by its receipt can be
    * later than the merge of its commit.
    */
-  private static int endOfPushes(List<BranchPush> pushes, PullRequestHistory request) {
+  private int endOfPushes(List<BranchPush> pushes, PullRequestHistory request) {
     int end = Timeline.countUntil(pushes, BranchPush::at, request.end());
     for (int i = end; i < Math.min(pushes.size(), end + MAX_LATE_PUSHES); i++) {
       if (pushes.get(i).after().equals(request.latest().headSha())
-          && !pushes.get(i).firstSeen().isEmpty()) {
+          && !history.log().firstSeen(pushes.get(i)).isEmpty()) {
         return i + 1;
       }
     }
@@ -77,7 +89,7 @@ final class Branches {
    */
   Stream<Commit> commitsOf(PullRequestHistory request) {
     return pushesOf(request).stream()
-        .flatMap(push -> push.firstSeen().stream())
+        .flatMap(push -> history.log().firstSeen(push).stream())
         .filter(commit -> !isMergeCommit(commit.sha()) || commit.sha().equals(request.sha()));
   }
 
@@ -91,8 +103,8 @@ final class Branches {
       return true;
     }
     return !startsWithOwnWork(pushesOf(request))
-        && (hasEarlier(byBase.get(latest.headRef()), request)
-            || hasEarlier(byMergeCommit.get(latest.headSha()), request));
+        && (hasEarlier(history.requests().mergedInto(latest.headRef()), request)
+            || hasEarlier(history.requests().mergedAs(latest.headSha()), request));
   }
 
   /** A stack is merged into its lowest pull request, which is still a change of its own. */
@@ -100,17 +112,15 @@ final class Branches {
     return !pushes.isEmpty()
         && pushes.get(0).created()
         && pushes.stream()
-            .filter(push -> !push.firstSeen().isEmpty())
+            .filter(push -> !history.log().firstSeen(push).isEmpty())
             .limit(1)
             .anyMatch(push -> push.created() || !isMergeCommit(push.after()));
   }
 
-  private static boolean hasEarlier(
-      @Nullable List<PullRequestHistory> merged, PullRequestHistory request) {
-    return merged != null
-        && merged.stream()
-            .filter(other -> other.latest().number() != request.latest().number())
-            .limit(1)
-            .anyMatch(other -> !other.end().isAfter(request.end()));
+  private static boolean hasEarlier(List<PullRequestHistory> merged, PullRequestHistory request) {
+    return merged.stream()
+        .filter(other -> other.latest().number() != request.latest().number())
+        .limit(1)
+        .anyMatch(other -> !other.end().isAfter(request.end()));
   }
 }

@@ -6,38 +6,40 @@ import dev.hookline.model.Commit;
 import dev.hookline.model.Mentions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A merged pull request or a direct commit. Changes are compared by identity. */
-public final class Change {
+/**
+ * A merged pull request or a direct commit.
+ *
+ * @param index a small number that tells it from the repository's other changes
+ * @param request null for a direct commit
+ * @param commits its own commits, as far as pushes list them. A direct commit has only itself.
+ * @param paths the changed files, as {@link Commit#paths}; empty if they are unknown
+ * @param isPromotion whether it only moves merged changes to another branch
+ */
+public record Change(
+    int index,
+    @Nullable PullRequestHistory request,
+    List<Commit> commits,
+    List<String> paths,
+    boolean isPromotion) {
   private static final Duration MAX_COMMIT_AGE = Duration.ofDays(365);
 
-  private final int index;
-  private final @Nullable PullRequestHistory request;
-  private final List<Commit> commits;
-  private final List<String> paths;
-  private @Nullable String whyNot;
-
-  Change(
-      int index, @Nullable PullRequestHistory request, List<Commit> commits, List<String> paths) {
-    this.index = index;
-    this.request = request;
-    this.commits = commits;
-    this.paths = paths;
-  }
+  /** The direct commits, the merged pull requests and the clone's commits, each oldest first. */
+  public static final Comparator<Change> ORDER =
+      Comparator.comparing(Change::isFromClone)
+          .thenComparing(Change::request, Comparator.nullsFirst(PullRequestHistory.BY_MERGE))
+          .thenComparing(Change::mergedAt)
+          .thenComparing(Change::sha);
 
   /** Returns when a commit was written. A date over a year before its push is not believed. */
   public static Instant writtenAt(Commit commit) {
     return commit.authoredAt().isAfter(commit.pushedAt().minus(MAX_COMMIT_AGE))
         ? commit.authoredAt()
         : commit.pushedAt();
-  }
-
-  /** Returns its position in {@link Changes#all}. */
-  public int index() {
-    return index;
   }
 
   /**
@@ -53,21 +55,6 @@ public final class Change {
   /** Returns whether only a clone has this commit. Its committer date stands for a push. */
   public boolean isFromClone() {
     return request == null && commits.get(0).origin().source().equals(CloneObjects.SOURCE);
-  }
-
-  /** Returns its pull request; null for a direct commit. */
-  public @Nullable PullRequestHistory request() {
-    return request;
-  }
-
-  /** Returns its own commits, as far as pushes list them. A direct commit has only itself. */
-  public List<Commit> commits() {
-    return commits;
-  }
-
-  /** Returns the changed files, as {@link Commit#paths}; empty if they are unknown. */
-  public List<String> paths() {
-    return paths;
   }
 
   /** Returns its merge commit, or the direct commit; empty if it is unknown. */
@@ -98,17 +85,8 @@ public final class Change {
         .toList();
   }
 
-  /** Returns "promotion" or "backport" if this change only moves other changes, or else null. */
-  public @Nullable String whyNot() {
-    return whyNot;
-  }
-
-  /** Returns whether it only moves merged changes to another branch. */
-  public boolean isPromotion() {
-    return "promotion".equals(whyNot);
-  }
-
-  void exclude(String reason) {
-    whyNot = reason;
+  @Override
+  public int hashCode() {
+    return index;
   }
 }

@@ -2,69 +2,49 @@ package dev.hookline.facts.change;
 
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
+import dev.hookline.facts.graph.IntLists;
 import dev.hookline.facts.graph.PullRequestHistory;
+import dev.hookline.facts.graph.PushLog;
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of a repository, and the commits that deliver them. */
 public final class Changes {
+  private record Delivered(String sha, int changeIndex) {}
+
   private final History history;
   private final Branches branches;
-  private final List<Change> all = new ArrayList<>();
-  private final Map<String, Change> byNumber = new HashMap<>();
-  private final Map<String, Change> byCommit = new HashMap<>();
-  private final Map<List<String>, List<Commit>> landedByBranchAndMerge = new HashMap<>();
+  private final Relation<Change> all;
+  private final Index<Integer, Change> byIndex;
+  private final Index<String, Change> byNumber;
+  private final Index<String, Change> byCommit;
+  private final Index<Integer, Change> backports;
+  private final PathIndex pathIndex = new PathIndex();
   private final Copies copies;
 
-  /** The changes that commit i delivers start at {@code delivered[firstDelivered[i]]}. */
-  private final int[] delivered;
-
-  private final int[] firstDelivered;
-  private final PathIndex pathIndex;
+  /** The indexes of the changes that each commit delivers. */
+  private final IntLists delivered = new IntLists();
 
   /** Finds the changes in a history. */
   public Changes(History history) {
     this.history = history;
-    this.branches = new Branches(history);
-    Map<String, List<Commit>> cameWithMerge = new HashMap<>();
-    Set<String> onDefaultBranch = new HashSet<>();
-    for (BranchPush push : history.log().pushes()) {
-      readPush(push, cameWithMerge, onDefaultBranch);
-    }
-    for (PullRequestHistory request : history.merged()) {
-      addRequest(request, cameWithMerge.getOrDefault(request.sha(), List.of()));
-    }
-    for (Commit commit : GitChanges.select(history, all)) {
-      all.add(new Change(all.size(), null, List.of(commit), commit.paths()));
-    }
-    for (Change change : all) {
-      if (!change.isPromotion()) {
-        change.commits().forEach(commit -> byCommit.putIfAbsent(commit.sha(), change));
-      }
-      // A promotion by fast-forward has the merge commit of the last change that it moves.
-      byCommit.merge(change.sha(), change, (known, next) -> next.isPromotion() ? known : next);
-    }
+    branches = new Branches(history);
+    all = ChangeFinder.changesOf(history, branches);
+    all.observe(pathIndex::update);
+    byIndex = all.index(Change::index, Change.ORDER);
+    byNumber = all.indexAll(Changes::numberOf, Change.ORDER);
+    byCommit = all.indexAll(Changes::hashesOf, Change.ORDER);
     copies = new Copies(this);
-    List<String> hashes = history.graph().hashes();
-    firstDelivered = new int[hashes.size() + 1];
-    delivered = indexDeliveries(hashes);
-    pathIndex = new PathIndex(all);
-    for (Change change : all) {
-      if (!originalsOf(change).isEmpty()) {
-        change.exclude("backport");
-      }
-    }
+    backports =
+        all.derive(change -> originalsOf(change).isEmpty() ? List.<Change>of() : List.of(change))
+            .index(Change::index, Change.ORDER);
+    indexDeliveries();
   }
 
   /** Returns the history of the repository. */
@@ -72,12 +52,22 @@ public final class Changes {
     return history;
   }
 
-  /**
-   * Returns the direct commits, the merged pull requests and the clone's commits, each oldest
-   * first.
-   */
-  public List<Change> all() {
+  /** Returns all changes. */
+  public Relation<Change> all() {
     return all;
+  }
+
+  /** Returns the change that has an {@link Change#index index}. */
+  public Change get(int index) {
+    return byIndex.get(index).get(0);
+  }
+
+  /** Returns "promotion" or "backport" if a change only moves other changes, or else null. */
+  public @Nullable String whyNot(Change change) {
+    if (change.isPromotion()) {
+      return "promotion";
+    }
+    return backports.get(change.index()).isEmpty() ? null : "backport";
   }
 
   /**
@@ -85,20 +75,18 @@ public final class Changes {
    * the merge commit, the final head or a copy of that change.
    */
   public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
-    for (int i = firstDelivered[commitIndex]; i < firstDelivered[commitIndex + 1]; i++) {
-      visitor.accept(delivered[i]);
-    }
+    delivered.forEach(commitIndex, visitor);
   }
 
   /**
    * Returns the indexes of the changes that touch one of some directories, each ending in a slash.
    * A change whose files are unknown touches all directories. An empty list of directories selects
-   * all changes.
+   * all changes. No lookup is recorded.
    */
   public BitSet touching(List<String> directories) {
     BitSet found = new BitSet();
-    found.set(0, directories.isEmpty() ? all.size() : 0);
-    directories.forEach(directory -> pathIndex.addTouching(directory, found));
+    (directories.isEmpty() ? List.of("") : directories)
+        .forEach(directory -> pathIndex.addTouching(directory, found));
     return found;
   }
 
@@ -112,17 +100,44 @@ public final class Changes {
     return branches.commitsOf(request).toList();
   }
 
+  /** Returns the merged pull request with a number, or null. */
+  public @Nullable Change withNumber(String number) {
+    return byNumber.last(number);
+  }
+
   /** Returns the commits that a pull request added to its base, without merges. */
   List<Commit> landedCommits(Change change) {
-    return landedByBranchAndMerge.getOrDefault(List.of(change.base(), change.sha()), List.of());
+    List<Commit> landed = new ArrayList<>();
+    for (BranchPush push : history.log().listing(change.sha())) {
+      if (push.branch().equals(change.base()) && branches.isMergeCommit(change.sha())) {
+        landed = new ArrayList<>(branches.cameWithMerge(change.sha(), push));
+      }
+    }
+    landed.removeIf(commit -> commit.subject().startsWith("Merge "));
+    return landed;
   }
 
-  @Nullable Change withNumber(String number) {
-    return byNumber.get(number);
+  /** Returns the changes that have a commit as their own, as their head or as their merge. */
+  List<Change> naming(String sha) {
+    return byCommit.get(sha);
   }
 
+  /** Returns the last change that was merged as a commit, or else the first change that has it. */
   @Nullable Change withCommit(String hash) {
-    return byCommit.get(history.graph().expand(hash));
+    String sha = history.graph().expand(hash);
+    Change found = null;
+    for (Change change : naming(sha)) {
+      boolean isMerge = change.sha().equals(sha);
+      // A promotion by fast-forward has the merge commit of the last change that it moves.
+      if (isMerge && (found == null || !change.isPromotion())) {
+        found = change;
+      } else if (found == null
+          && !change.isPromotion()
+          && change.commits().stream().anyMatch(commit -> commit.sha().equals(sha))) {
+        found = change;
+      }
+    }
+    return found;
   }
 
   /**
@@ -131,115 +146,65 @@ public final class Changes {
   @Nullable Change revertedWith(String hash) {
     Change change = withCommit(hash);
     List<String> parents = history.git().parents(history.graph().expand(hash));
-    return change == null && parents.size() > 1 ? byCommit.get(parents.get(1)) : change;
+    return change == null && parents.size() > 1 ? withCommit(parents.get(1)) : change;
   }
 
-  /** Returns the indexes of the changes that the commits deliver, and fills firstDelivered. */
-  private int[] indexDeliveries(List<String> hashes) {
-    Map<String, List<Change>> deliveredBy = new HashMap<>();
-    for (Change change : all) {
-      PullRequestHistory request = change.request();
-      // A guessed merge commit leads to the head by a guessed edge.
-      if (request == null || !request.isShaGuessed()) {
-        addToIndex(deliveredBy, change.sha(), change);
-      }
-      // The head of a promotion is the tip of another branch, which may be live long before.
-      if (request != null && !change.isPromotion()) {
-        addToIndex(deliveredBy, request.latest().headSha(), change);
-      }
-    }
-    IntStream.Builder indexes = IntStream.builder();
-    for (int i = 0; i < hashes.size(); i++) {
-      String sha = hashes.get(i);
-      Commit commit = history.log().commits().getOrDefault(sha, history.log().imported().get(sha));
-      if (commit != null) {
-        copies.originalsOf(commit).forEach(original -> addToIndex(deliveredBy, sha, original));
-      }
-      List<Change> changes = deliveredBy.getOrDefault(sha, List.of());
-      changes.forEach(change -> indexes.add(change.index()));
-      firstDelivered[i + 1] = firstDelivered[i] + changes.size();
-    }
-    return indexes.build().toArray();
+  private void indexDeliveries() {
+    PushLog log = history.log();
+    BitSet changedCommits = new BitSet();
+    all.derive(Changes::deliveriesOf)
+        .plus(log.pushes().derive(push -> copiesAmong(log.firstSeen(push))))
+        .plus(
+            log.imported()
+                .derive(
+                    commit ->
+                        log.listing(commit.sha()).isEmpty()
+                            ? copiesAmong(List.of(commit))
+                            : List.of()))
+        .observe(
+            (entry, isAdded) -> {
+              int commit = history.graph().indexOf(entry.sha());
+              delivered.update(commit, entry.changeIndex(), isAdded);
+              changedCommits.set(commit);
+            });
+    history.flow().addStep(() -> history.graph().invalidate(changedCommits));
   }
 
-  /**
-   * Cuts a push after each merge commit. The commits after the last merge commit may be direct
-   * commits.
-   */
-  private void readPush(
-      BranchPush push, Map<String, List<Commit>> cameWithMerge, Set<String> onDefaultBranch) {
-    Set<String> firstSeen = push.firstSeen().stream().map(Commit::sha).collect(Collectors.toSet());
-    List<Commit> sinceLastMerge = new ArrayList<>();
-    for (Commit commit : push.commits()) {
-      sinceLastMerge.add(commit);
-      if (branches.isMergeCommit(commit.sha())) {
-        for (Commit merged : sinceLastMerge) {
-          if (firstSeen.contains(merged.sha())) {
-            addToIndex(cameWithMerge, commit.sha(), merged);
-          }
-          if (push.onDefaultBranch()) {
-            onDefaultBranch.add(merged.sha());
-          }
-        }
-        landedByBranchAndMerge.put(
-            List.of(push.branch(), commit.sha()),
-            sinceLastMerge.stream()
-                .filter(landed -> !landed.subject().startsWith("Merge "))
-                .toList());
-        sinceLastMerge.clear();
+  private static List<Delivered> deliveriesOf(Change change) {
+    List<Delivered> entries = new ArrayList<>();
+    PullRequestHistory request = change.request();
+    // A guessed merge commit leads to the head by a guessed edge.
+    if (request == null || !request.isShaGuessed()) {
+      entries.add(new Delivered(change.sha(), change.index()));
+    }
+    // The head of a promotion is the tip of another branch, which may be live long before.
+    if (request != null && !change.isPromotion()) {
+      entries.add(new Delivered(request.latest().headSha(), change.index()));
+    }
+    return entries;
+  }
+
+  private List<Delivered> copiesAmong(List<Commit> commits) {
+    List<Delivered> entries = new ArrayList<>();
+    for (Commit commit : commits) {
+      for (Change original : copies.originalsOf(commit)) {
+        entries.add(new Delivered(commit.sha(), original.index()));
       }
     }
-    for (Commit commit : sinceLastMerge) {
-      boolean isNewOnDefaultBranch = push.onDefaultBranch() && onDefaultBranch.add(commit.sha());
-      if (isNewOnDefaultBranch && !push.created() && isDirectCommit(commit)) {
-        all.add(new Change(all.size(), null, List.of(commit), commit.paths()));
-      }
+    return entries;
+  }
+
+  private static List<String> numberOf(Change change) {
+    PullRequestHistory request = change.request();
+    return request == null ? List.of() : List.of(Long.toString(request.latest().number()));
+  }
+
+  static List<String> hashesOf(Change change) {
+    List<String> hashes = new ArrayList<>(List.of(change.sha()));
+    change.commits().forEach(commit -> hashes.add(commit.sha()));
+    if (change.request() != null) {
+      hashes.add(change.request().latest().headSha());
     }
-  }
-
-  /** A merge is no change. Neither is a commit that names its pull request, except for a revert. */
-  private static boolean isDirectCommit(Commit commit) {
-    boolean namesRequest = !commit.mentions().pullRequestNumbers().isEmpty();
-    boolean isRevert = !commit.mentions().revertedTitle().isEmpty();
-    return !commit.subject().startsWith("Merge ") && (!namesRequest || isRevert);
-  }
-
-  private void addRequest(PullRequestHistory request, List<Commit> cameWithMerge) {
-    String head = request.latest().headSha();
-    List<Commit> ownCommits =
-        Stream.concat(branches.commitsOf(request), cameWithMerge.stream()).toList();
-    // A true merge lists the branch's own commits. A rebase or squash lists new commits.
-    boolean listsBranch =
-        !head.equals(request.sha())
-            && cameWithMerge.stream().anyMatch(commit -> commit.sha().equals(head));
-    // A fast-forward makes no commit, so all of the branch's commits arrive as they are.
-    List<Commit> landed = head.equals(request.sha()) ? ownCommits : cameWithMerge;
-    List<String> paths =
-        pathsOf(
-            Stream.concat(
-                listsBranch ? Stream.empty() : landed.stream(),
-                Stream.ofNullable(history.log().commits().get(request.sha()))));
-    Change change =
-        new Change(
-            all.size(),
-            request,
-            ownCommits,
-            paths.isEmpty() ? pathsOf(ownCommits.stream()) : paths);
-    if (branches.isPromotion(request)) {
-      change.exclude("promotion");
-    }
-    all.add(change);
-    byNumber.put(Long.toString(request.latest().number()), change);
-  }
-
-  private static List<String> pathsOf(Stream<Commit> commits) {
-    return commits.flatMap(commit -> commit.paths().stream()).distinct().toList();
-  }
-
-  /** Adds a value to the list of its key, unless the key is empty. */
-  static <T> void addToIndex(Map<String, List<T>> index, String key, T value) {
-    if (!key.isEmpty()) {
-      index.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(value);
-    }
+    return hashes;
   }
 }

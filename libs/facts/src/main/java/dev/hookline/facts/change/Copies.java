@@ -3,15 +3,16 @@ package dev.hookline.facts.change;
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,61 +32,68 @@ final class Copies {
   private static final int MAX_COPIES = 50;
 
   /** What a cherry-pick keeps of a commit. */
-  private record Fingerprint(String author, Instant authoredAt, String subject) {}
+  private record Fingerprint(String author, Instant authoredAt, String subject) {
+    static Fingerprint of(Commit commit) {
+      return new Fingerprint(commit.author(), commit.authoredAt(), commit.subject());
+    }
+  }
 
-  private record Head(long repoId, String branch, String sha) {}
+  /** A commit that copies a change, or a part of it. Only the last part delivers the change. */
+  private record Copy(String sha, Change original, boolean isWhole) {}
+
+  private static final Comparator<Copy> COPY_ORDER =
+      Comparator.comparing(Copy::original, Change.ORDER).thenComparing(Copy::isWhole);
+
+  private static final Comparator<Commit> OLDEST_FIRST =
+      Comparator.comparing(Commit::pushedAt)
+          .thenComparing(commit -> !commit.onDefaultBranch())
+          .thenComparing(Commit::sha);
 
   private final History history;
   private final Changes changes;
-  private final Map<String, Change> squashesBySubject = new HashMap<>();
-  private final Map<String, Change> originalByCopy = new HashMap<>();
-  private final Map<Head, Change> originalByHead = new HashMap<>();
+  private final Index<String, Change> squashesBySubject;
+  private final Index<Fingerprint, Commit> byFingerprint;
 
-  /** The commits that copy a pull request one by one. Only the last of them delivers it. */
-  private final Map<String, Change> originalByPart = new HashMap<>();
+  /** The commits that copy a pull request one by one. */
+  private final Index<String, Copy> picks;
+
+  private final Index<String, Copy> sameFingerprints;
 
   /** Takes changes that can already be looked up by number and by commit. */
   Copies(Changes changes) {
     this.changes = changes;
     this.history = changes.history();
-    for (Change change : changes.all()) {
-      if (change.isFromClone()) {
-        Commit commit = change.commits().get(0);
-        if (commit.onDefaultBranch() && !commit.mentions().pullRequestNumbers().isEmpty()) {
-          squashesBySubject.putIfAbsent(commit.subject(), change);
-        }
-      }
-      headOf(change).ifPresent(head -> originalByHead.merge(head, change, this::originalOfBoth));
-    }
-    history.log().pushes().forEach(this::addPickedOneByOne);
-    Map<Fingerprint, List<Commit>> byFingerprint = new HashMap<>();
-    for (Commit commit : history.log().imported().values()) {
-      if (commit.parents().size() == 1 && !commit.subject().isEmpty()) {
-        Fingerprint key = new Fingerprint(commit.author(), commit.authoredAt(), commit.subject());
-        byFingerprint.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(commit);
-      }
-    }
-    byFingerprint.values().stream()
-        .filter(commits -> commits.size() > 1 && commits.size() <= MAX_COPIES)
-        .forEach(this::addCopiesOfOldest);
+    squashesBySubject =
+        changes.all().filter(Copies::isSquashInClone).index(Change::title, Change.ORDER);
+    picks = history.log().pushes().derive(this::pickedOneByOne).index(Copy::sha, COPY_ORDER);
+    Relation<Commit> withDates =
+        history
+            .log()
+            .imported()
+            .filter(commit -> commit.parents().size() == 1 && !commit.subject().isEmpty());
+    byFingerprint = withDates.index(Fingerprint::of, OLDEST_FIRST);
+    sameFingerprints = withDates.derive(this::copiesByFingerprint).index(Copy::sha, COPY_ORDER);
   }
 
   /** Returns the changes that a commit is a copy of. */
   List<Change> originalsOf(Commit commit) {
     List<Change> named = namedOriginalsOf(commit);
-    Change original = originalByCopy.get(commit.sha());
-    return named.isEmpty() && original != null ? List.of(original) : named;
+    Copy copy = sameFingerprints.last(commit.sha());
+    for (Copy pick : copy == null ? picks.get(commit.sha()) : List.<Copy>of()) {
+      copy = pick.isWhole() ? pick : copy;
+    }
+    return named.isEmpty() && copy != null ? List.of(copy.original()) : named;
   }
 
   /**
    * Returns the changes of other branches that a change only copies; empty if it is no backport.
    */
   List<Change> originalsOf(Change change) {
-    Change sameHead = headOf(change).map(originalByHead::get).orElse(change);
+    Change sameHead = originalWithHeadOf(change);
     if (!sameHead.base().equals(change.base())) {
       return List.of(sameHead);
     }
-    Commit mergeCommit = history.log().commits().get(change.sha());
+    Commit mergeCommit = history.log().commit(change.sha());
     List<Change> originals =
         mergeCommit == null ? List.of() : originalsElsewhere(mergeCommit, change);
     if (!originals.isEmpty()) {
@@ -104,8 +112,8 @@ final class Copies {
 
   /** A clone does not name each commit's branch, so its originals count as on another branch. */
   private List<Change> originalsElsewhere(Commit copy, Change change) {
-    Change whole = originalByPart.get(copy.sha());
-    return (whole == null ? originalsOf(copy).stream() : Stream.of(whole))
+    Copy pick = picks.last(copy.sha());
+    return (pick == null ? originalsOf(copy).stream() : Stream.of(pick.original()))
         .filter(
             original ->
                 !original.base().equals(change.base())
@@ -121,35 +129,51 @@ final class Copies {
         && changes.landedCommits(change).equals(List.of(commit));
   }
 
-  private static Optional<Head> headOf(Change change) {
-    return Optional.ofNullable(change.request())
-        .map(PullRequestHistory::latest)
-        .filter(request -> !change.isPromotion() && !request.headSha().isEmpty())
-        .map(request -> new Head(request.headRepoId(), request.headRef(), request.headSha()));
+  private static boolean isSquashInClone(Change change) {
+    return change.isFromClone()
+        && change.commits().get(0).onDefaultBranch()
+        && !change.commits().get(0).mentions().pullRequestNumbers().isEmpty();
   }
 
-  private Change originalOfBoth(Change earlier, Change later) {
-    return later.base().equals(history.defaultBranch()) ? later : earlier;
+  /**
+   * Returns the merge of the same branch and head into the default branch, or else the first one.
+   */
+  private Change originalWithHeadOf(Change change) {
+    if (change.request() == null) {
+      return change;
+    }
+    PullRequest own = change.request().latest();
+    return changes.naming(own.headSha()).stream()
+        .filter(other -> other.request() != null && !other.isPromotion())
+        .filter(other -> headOf(other.request().latest()).equals(headOf(own)))
+        .reduce((earlier, later) -> later.base().equals(history.defaultBranch()) ? later : earlier)
+        .orElse(change);
+  }
+
+  private static List<Object> headOf(PullRequest request) {
+    return List.of(request.headRepoId(), request.headRef(), request.headSha());
   }
 
   /** Finds the pull requests of which a push has a cherry-pick of each commit. */
-  private void addPickedOneByOne(BranchPush push) {
+  private List<Copy> pickedOneByOne(BranchPush push) {
     Map<Change, List<Commit>> picksByOriginal = new LinkedHashMap<>();
-    for (Commit commit : push.firstSeen()) {
+    for (Commit commit : push.commits()) {
       for (String hash : commit.mentions().cherryPickedFrom()) {
         Change original = changes.withCommit(hash);
-        if (original != null) {
+        if (original != null && history.log().isFirstSeen(commit, push)) {
           picksByOriginal.computeIfAbsent(original, unused -> new ArrayList<>()).add(commit);
         }
       }
     }
+    List<Copy> copies = new ArrayList<>();
     picksByOriginal.forEach(
-        (original, picks) -> {
-          if (hasEachCommit(picks, original)) {
-            picks.forEach(pick -> originalByPart.put(pick.sha(), original));
-            originalByCopy.put(picks.get(picks.size() - 1).sha(), original);
+        (original, commits) -> {
+          if (hasEachCommit(commits, original)) {
+            Commit last = commits.get(commits.size() - 1);
+            commits.forEach(pick -> copies.add(new Copy(pick.sha(), original, pick.equals(last))));
           }
         });
+    return copies;
   }
 
   private boolean hasEachCommit(List<Commit> picks, Change original) {
@@ -163,26 +187,31 @@ final class Copies {
     return !landed.isEmpty() && landed.stream().map(Commit::sha).allMatch(picked::contains);
   }
 
-  /** A commit that contains the original applies it again, as after a revert, and is no copy. */
-  private void addCopiesOfOldest(List<Commit> sameFingerprint) {
-    sameFingerprint.sort(
-        Comparator.comparing(Commit::pushedAt)
-            .thenComparing(commit -> !commit.onDefaultBranch())
-            .thenComparing(Commit::sha));
-    for (int i = 0; i < sameFingerprint.size(); i++) {
-      Commit oldest = sameFingerprint.get(i);
+  /**
+   * The oldest commit of a fingerprint stands for all of them. A commit that contains the original
+   * applies it again, as after a revert, and is no copy.
+   */
+  private List<Copy> copiesByFingerprint(Commit first) {
+    Fingerprint fingerprint = Fingerprint.of(first);
+    if (!byFingerprint.isFirst(fingerprint, first)) {
+      return List.of();
+    }
+    List<Commit> commits = byFingerprint.get(fingerprint).stream().limit(MAX_COPIES + 1L).toList();
+    for (int i = 0; i + 1 < commits.size() && commits.size() <= MAX_COPIES; i++) {
+      Commit oldest = commits.get(i);
       Change original = changes.withCommit(oldest.sha());
       if (original != null
           && standsFor(oldest.sha(), original)
           && namedOriginalsOf(oldest).isEmpty()) {
-        sameFingerprint.stream()
+        return commits.stream()
             .skip(i + 1L)
             .filter(later -> !history.graph().contains(later.sha(), oldest.sha()))
             .filter(later -> !history.graph().contains(oldest.sha(), later.sha()))
-            .forEach(copy -> originalByCopy.put(copy.sha(), original));
-        return;
+            .map(copy -> new Copy(copy.sha(), original, /* isWhole= */ true))
+            .toList();
       }
     }
+    return List.of();
   }
 
   private List<Change> namedOriginalsOf(Commit commit) {
@@ -204,11 +233,8 @@ final class Copies {
         }
       }
     }
-    Change squash = squashesBySubject.get(commit.subject());
-    if (originals.isEmpty()
-        && squash != null
-        && !commit.onDefaultBranch()
-        && !squash.sha().equals(commit.sha())) {
+    Change squash = commit.onDefaultBranch() ? null : squashesBySubject.first(commit.subject());
+    if (originals.isEmpty() && squash != null && !squash.sha().equals(commit.sha())) {
       originals.add(squash);
     }
     return originals;

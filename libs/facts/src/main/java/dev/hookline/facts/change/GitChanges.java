@@ -3,14 +3,16 @@ package dev.hookline.facts.change;
 import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * Selects the commits of a clone that are changes. A commit that belongs to one of the provider's
@@ -30,29 +32,31 @@ final class GitChanges {
   }
 
   /**
-   * Returns the commits, oldest first.
-   *
-   * @param provided the provider's changes, with the pull requests in the order of their merges
+   * Returns the commits. They depend only on those of the provider's changes that are in the clone.
    */
-  static List<Commit> select(History history, List<Change> provided) {
-    if (history.git().isEmpty()) {
-      return List.of();
+  static Relation<Commit> select(History history, Branches branches, Relation<Change> provided) {
+    CloneObjects git = history.git();
+    if (git.isEmpty()) {
+      return Relation.of(history.flow(), List.of());
     }
+    Supplier<List<Change>> inClone =
+        provided
+            .filter(change -> !change.isPromotion())
+            .filter(
+                change -> Changes.hashesOf(change).stream().anyMatch(git.commits()::containsKey))
+            .sorted(Change.ORDER);
+    return history.flow().compute(() -> select(history, branches, inClone.get()));
+  }
+
+  private static List<Commit> select(History history, Branches branches, List<Change> provided) {
     GitChanges changes = new GitChanges(history.git());
-    List<Change> withoutPromotions =
-        provided.stream().filter(change -> !change.isPromotion()).toList();
-    Set<String> topicBranches =
-        withoutPromotions.stream()
-            .flatMap(change -> Stream.ofNullable(change.request()))
-            .filter(request -> !request.isFromFork())
-            .map(request -> request.latest().headRef())
-            .collect(Collectors.toSet());
-    for (Change change : withoutPromotions) {
+    Map<String, Boolean> isTopic = new HashMap<>();
+    for (Change change : provided) {
       changes.covered.add(change.sha());
       change.commits().forEach(commit -> changes.covered.add(commit.sha()));
       PullRequestHistory request = change.request();
       // In a stack, the lowest pull request brings the commits of the whole stack.
-      if (request != null && !topicBranches.contains(change.base())) {
+      if (request != null && !isTopic.computeIfAbsent(change.base(), branches::isTopic)) {
         changes.cover(request);
       }
     }

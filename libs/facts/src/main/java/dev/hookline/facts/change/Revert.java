@@ -2,6 +2,7 @@ package dev.hookline.facts.change;
 
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.Mentions;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,32 +10,59 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A change that takes another change back. */
 public record Revert(Change change, Change original) {
 
-  /** Finds the reverts by the commit or pull request that they name, or else by their title. */
-  public static List<Revert> allOf(Changes changes) {
-    List<Change> byTime =
-        changes.all().stream()
-            .sorted(Comparator.comparing(Change::mergedAt).thenComparing(Change::sha))
-            .toList();
-    Map<String, List<Change>> byTitle = new HashMap<>();
-    List<Revert> reverts = new ArrayList<>();
-    for (Change change : byTime) {
-      List<Change> originals = namedOriginals(changes, change);
-      if (originals.isEmpty()) {
-        List<Change> withTitle =
-            byTitle.getOrDefault(change.mentions().get(0).revertedTitle(), List.of());
-        int earlierCount = Timeline.countBefore(withTitle, Change::mergedAt, change.mergedAt());
-        originals = withTitle.subList(Math.max(0, earlierCount - 1), earlierCount);
-      }
-      originals.forEach(original -> reverts.add(new Revert(change, original)));
-      for (String title : titlesOf(change)) {
-        byTitle.computeIfAbsent(title, unused -> new ArrayList<>(1)).add(change);
+  private static final Comparator<Change> BY_TIME =
+      Comparator.comparing(Change::mergedAt).thenComparing(Change::sha).thenComparing(Change.ORDER);
+
+  /**
+   * Finds the reverts by the commit or pull request that they name, or else by their title. They
+   * are listed oldest first.
+   */
+  public static Supplier<List<Revert>> allOf(Changes changes) {
+    Index<String, Change> byTitle = changes.all().indexAll(Revert::titlesOf, BY_TIME);
+    return changes
+        .all()
+        .derive(change -> of(change, changes, byTitle))
+        .sorted(
+            Comparator.comparing(Revert::change, BY_TIME).thenComparing(Revert::original, BY_TIME));
+  }
+
+  /**
+   * Maps each reverted change to its first revert. A revert that was reverted is left out.
+   *
+   * @param reverts oldest first
+   * @param applies whether a reverting change counts
+   */
+  public static Map<Change, Change> inEffect(List<Revert> reverts, Predicate<Change> applies) {
+    Map<Change, Change> byOriginal = new HashMap<>();
+    for (int i = reverts.size() - 1; i >= 0; i--) {
+      Change revert = reverts.get(i).change();
+      Change original = reverts.get(i).original();
+      // A pull request may revert one of its own commits.
+      if (!revert.equals(original)
+          && !revert.isPromotion()
+          && applies.test(revert)
+          && !byOriginal.containsKey(revert)) {
+        byOriginal.put(original, revert);
       }
     }
-    return reverts;
+    return byOriginal;
+  }
+
+  private static List<Revert> of(Change change, Changes changes, Index<String, Change> byTitle) {
+    List<Change> originals = namedOriginals(changes, change);
+    String title = change.mentions().get(0).revertedTitle();
+    if (originals.isEmpty() && !title.isEmpty()) {
+      List<Change> withTitle = byTitle.get(title);
+      int earlierCount = Timeline.countBefore(withTitle, Change::mergedAt, change.mergedAt());
+      originals = withTitle.subList(Math.max(0, earlierCount - 1), earlierCount);
+    }
+    return originals.stream().map(original -> new Revert(change, original)).toList();
   }
 
   private static List<Change> namedOriginals(Changes changes, Change change) {

@@ -3,6 +3,8 @@ package dev.hookline.facts.deployment;
 import dev.hookline.facts.graph.BranchStarts.UnknownStart;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.graph.TopicStarts;
+import dev.hookline.model.Commit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,32 +34,52 @@ final class DeployedCommits {
   private record Content(String sha, String guessedSha, int start) {}
 
   private final History history;
-  private final List<Deployment> deployments;
-  private final boolean shipsOtherBranches;
-  private final boolean shipsOnlyTopics;
+  private final TopicStarts topicStarts;
+  private final List<Deployment> deployments = new ArrayList<>();
   private final List<Content> contents = new ArrayList<>();
+  private final Map<String, Integer> currentByEnvironment = new HashMap<>();
 
-  /** Takes the successful production deployments, oldest first. */
-  DeployedCommits(History history, List<Deployment> deployments) {
+  /** A commit has the same content each time, even if that content is only a guess. */
+  private final Map<String, Content> bySha = new HashMap<>();
+
+  private boolean shipsOtherBranches;
+  private boolean shipsOnlyTopics = true;
+
+  DeployedCommits(History history) {
     this.history = history;
-    this.deployments = deployments;
-    this.shipsOtherBranches =
-        deployments.stream()
-            .map(deployment -> history.log().commits().get(deployment.code().sha()))
-            .anyMatch(commit -> commit != null && commit.isNew() && !commit.onDefaultBranch());
-    this.shipsOnlyTopics =
-        deployments.stream()
-            .allMatch(
-                deployment -> history.starts().unknownStartOf(deployment.code().sha()) != null);
-    // A commit has the same content each time, even if that content is only a guess.
-    Map<String, Content> bySha = new HashMap<>();
-    for (Deployment deployment : deployments) {
+    this.topicStarts = new TopicStarts(history);
+  }
+
+  /**
+   * Adds later successful production deployments, oldest first. Returns false, and adds nothing, if
+   * they change how the earlier deployments are judged.
+   */
+  boolean append(List<Deployment> later) {
+    boolean hasOtherBranches = shipsOtherBranches || later.stream().anyMatch(this::isOfOtherBranch);
+    boolean hasOnlyTopics =
+        shipsOnlyTopics
+            && later.stream().allMatch(next -> topicStarts.of(next.code().sha()) != null);
+    if (!deployments.isEmpty()
+        && (hasOtherBranches != shipsOtherBranches || hasOnlyTopics != shipsOnlyTopics)) {
+      return false;
+    }
+    shipsOtherBranches = hasOtherBranches;
+    shipsOnlyTopics = hasOnlyTopics;
+    for (Deployment deployment : later) {
       String sha = deployment.code().sha();
       contents.add(
           sha.isEmpty()
               ? contentOf(deployment)
               : bySha.computeIfAbsent(sha, unused -> contentOf(deployment)));
+      currentByEnvironment.put(deployment.environmentKey(), deployments.size());
+      deployments.add(deployment);
     }
+    return true;
+  }
+
+  private boolean isOfOtherBranch(Deployment deployment) {
+    Commit commit = history.log().commit(deployment.code().sha());
+    return commit != null && commit.isNew() && !commit.onDefaultBranch();
   }
 
   /**
@@ -74,20 +96,22 @@ final class DeployedCommits {
   }
 
   /**
-   * Visits each commit that the current deployment of an environment contains, certainly or by a
-   * guess.
+   * Visits the commits that the current deployment of an environment contains.
+   *
+   * @param certain gets those that one environment runs without a guess
+   * @param all gets all of them
    */
-  void visitLive(IntConsumer certain, IntConsumer guessed) {
-    Map<String, Integer> currentByEnvironment = new HashMap<>();
-    for (int i = 0; i < deployments.size(); i++) {
-      currentByEnvironment.put(deployments.get(i).environmentKey(), i);
-    }
+  void visitLive(IntConsumer certain, IntConsumer all) {
+    BitSet seenCertainly = new BitSet();
     BitSet seenCommits = new BitSet();
     BitSet seenDeployments = new BitSet();
     for (int current : currentByEnvironment.values()) {
+      if (!deployments.get(current).code().isGuess()) {
+        history.graph().visitCertain(contents.get(current).sha(), seenCertainly, certain);
+      }
       for (int i = current; i != NONE && !seenDeployments.get(i); i = contents.get(i).start()) {
         seenDeployments.set(i);
-        visitNew(i, seenCommits, i == current ? certain : guessed, guessed);
+        visitNew(i, seenCommits, all, all);
       }
     }
   }
@@ -99,7 +123,7 @@ final class DeployedCommits {
     if (!isKnown && guessedSha.isEmpty()) {
       return new Content("", "", liveAt(deployment.createdAt()));
     }
-    UnknownStart start = history.starts().unknownStartOf(isKnown ? sha : guessedSha);
+    UnknownStart start = topicStarts.of(isKnown ? sha : guessedSha);
     if (start == null) {
       return new Content(sha, guessedSha, NONE);
     }
@@ -121,13 +145,9 @@ final class DeployedCommits {
         || (start.isForMainLine() && !shipsOnlyTopics);
   }
 
-  /**
-   * Returns the index of the last deployment until a time, among the deployments whose content is
-   * known so far.
-   */
+  /** Returns the index of the last deployment until a time, among those that were added so far. */
   private int liveAt(Instant time) {
-    List<Deployment> earlier = deployments.subList(0, contents.size());
-    return Timeline.countUntil(earlier, Deployment::liveAt, time) - 1;
+    return Timeline.countUntil(deployments, Deployment::liveAt, time) - 1;
   }
 
   /**
@@ -138,12 +158,12 @@ final class DeployedCommits {
    */
   private String guessCommit(Deployment deployment) {
     String branch = deployment.code().ref();
-    if (history.log().to(branch).isEmpty()) {
+    if (history.branches().to(branch).isEmpty()) {
       branch = history.defaultBranch();
-      if (shipsOtherBranches && !history.log().hasGap(branch, deployment.createdAt())) {
+      if (shipsOtherBranches && !history.branches().hasGap(branch, deployment.createdAt())) {
         return "";
       }
     }
-    return history.log().tip(branch, deployment.createdAt());
+    return history.branches().tip(branch, deployment.createdAt());
   }
 }

@@ -4,10 +4,10 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.graph.History;
 import dev.hookline.model.DeploymentReport;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.function.BinaryOperator;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the deployments of a repository by the catalog's rules. Each kind of rule has a class. */
@@ -40,19 +40,21 @@ final class DeploymentRules {
    * @param reports the API's reports about the repository; they are not part of the result
    */
   List<Deployment> find(List<DeploymentReport> reports) {
-    // Rules find them nearly in order. Keeping that order makes the final sort cheap.
-    Map<Key, Deployment> byKey = new LinkedHashMap<>();
-    BinaryOperator<Deployment> earlier =
-        (first, second) -> second.liveAt().isBefore(first.liveAt()) ? second : first;
     RollbackWorkflows rollbacks = new RollbackWorkflows(catalog.rollbackWorkflows(), history);
+    List<Deployment> deployments = new ArrayList<>();
     for (Catalog.Rule rule : rules) {
       for (Deployment deployment : apply(rule).toList()) {
-        Key key = new Key(deployment.method(), deployment.id(), deployment.environment());
-        byKey.merge(key, deployment, earlier);
+        deployments.add(deployment);
         rollbacks.add(rule, deployment);
       }
     }
-    List<Deployment> deployments = new ArrayList<>(byKey.values());
+    if (rules.stream().map(Catalog.Rule::by).distinct().count() < rules.size()) {
+      // Two rules of one kind may find the same deployment. The earlier success counts.
+      Set<Key> seen = new HashSet<>();
+      deployments.sort(Comparator.comparing(Deployment::liveAt));
+      deployments.removeIf(
+          found -> !seen.add(new Key(found.method(), found.id(), found.environment())));
+    }
     if (countsTagsOfClone(reports)) {
       deployments.addAll(CloneDeployments.find(history, services, deployments));
     }
@@ -82,7 +84,14 @@ final class DeploymentRules {
     ProductionStatus production = environments.decide(rule);
     return switch (rule.by()) {
       case DEPLOYMENT_STATUS ->
-          new StatusDeployments(history, rule, environments, catalog.deployingJobs()).find();
+          history
+              .flow()
+              .declareOnce(
+                  List.of(rule, services),
+                  () ->
+                      StatusDeployments.find(history, rule, environments, catalog.deployingJobs()))
+              .get()
+              .stream();
       case WORKFLOW -> new WorkflowDeployments(history.repository(), rule, production).find();
       case RELEASE -> new TagDeployments(history, rule, production, services).findReleases();
       case TAG -> new TagDeployments(history, rule, production, services).findTags();

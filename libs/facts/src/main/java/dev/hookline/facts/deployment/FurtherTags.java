@@ -26,6 +26,9 @@ public final class FurtherTags {
    * released nothing, and a tag that a correction counts stays.
    */
   public static void exclude(Service service, CorrectedDeployments corrected) {
+    if (service.deployments().stream().allMatch(deployment -> deployment.code().tag().isEmpty())) {
+      return;
+    }
     Map<String, FurtherTags> byEnvironment = new HashMap<>();
     for (ListIterator<Deployment> iterator = service.deployments().listIterator();
         iterator.hasNext(); ) {

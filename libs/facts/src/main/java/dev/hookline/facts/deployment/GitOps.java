@@ -32,14 +32,12 @@ final class GitOps {
 
   private final History manifests;
   private final String path;
-  private final List<String> hashes;
   private final History code;
   private final Map<String, Environment> environments = new HashMap<>();
 
   GitOps(History manifests, String path, History code) {
     this.manifests = manifests;
     this.path = path;
-    this.hashes = manifests.graph().hashes();
     this.code = code;
   }
 
@@ -64,7 +62,7 @@ final class GitOps {
 
   /** A deployment that did not go live in production is judged by its own commit alone. */
   private Optional<String> codeOfAttempt(Deployment deployment, String sha) {
-    return Optional.ofNullable(manifests.log().commits().get(sha))
+    return Optional.ofNullable(manifests.log().commit(sha))
         .filter(this::touches)
         .map(commit -> codeOf(deployment, List.of(commit), new Environment()));
   }
@@ -74,7 +72,7 @@ final class GitOps {
     List<Commit> touching = new ArrayList<>();
     IntConsumer collect =
         index -> {
-          Commit commit = manifests.log().commits().get(hashes.get(index));
+          Commit commit = manifests.log().commit(manifests.graph().hashOf(index));
           if (touches(commit)) {
             touching.add(commit);
           }

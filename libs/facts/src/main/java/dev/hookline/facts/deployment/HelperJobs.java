@@ -2,13 +2,13 @@ package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.DeploymentStatus;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A job that only prepares or checks a deployment is no deployment.
@@ -25,14 +25,15 @@ final class HelperJobs {
 
   private final Patterns deployingJobs;
   private final Map<String, Patterns.Decision> decisionsByJob = new HashMap<>();
-  private final Set<WorkflowTarget> withDeployingJob = new HashSet<>();
+  private final Index<WorkflowTarget, DeploymentStatus> ofDeployingJobs;
 
   /** Takes all statuses of a repository. */
-  HelperJobs(Patterns deployingJobs, Stream<DeploymentStatus> statuses) {
+  HelperJobs(Patterns deployingJobs, Relation<DeploymentStatus> statuses) {
     this.deployingJobs = deployingJobs;
-    statuses
-        .filter(status -> !status.job().isEmpty() && decide(status.job()).matches())
-        .forEach(status -> withDeployingJob.add(WorkflowTarget.of(status)));
+    this.ofDeployingJobs =
+        statuses
+            .filter(status -> !status.job().isEmpty() && decide(status.job()).matches())
+            .index(WorkflowTarget::of, Comparator.comparingLong(DeploymentStatus::id));
   }
 
   /**
@@ -44,7 +45,7 @@ final class HelperJobs {
     }
     Patterns.Decision decision = decide(status.job());
     return decision.decidedBy() == DecidedBy.NOBODY
-        ? withDeployingJob.contains(WorkflowTarget.of(status))
+        ? !ofDeployingJobs.get(WorkflowTarget.of(status)).isEmpty()
         : !decision.matches();
   }
 

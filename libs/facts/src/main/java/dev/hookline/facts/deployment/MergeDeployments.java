@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 record MergeDeployments(History history, Catalog.Rule rule, ProductionStatus production) {
 
   Stream<Deployment> find() {
-    return history.merged().stream().filter(this::wentIntoDeployedBranch).map(this::deployment);
+    return history.requests().byNumber().stream()
+        .filter(request -> request.mergedAt() != null && wentIntoDeployedBranch(request))
+        .map(this::deployment);
   }
 
   private boolean wentIntoDeployedBranch(PullRequestHistory request) {
@@ -19,7 +21,7 @@ record MergeDeployments(History history, Catalog.Rule rule, ProductionStatus pro
       return base.equals(rule.branch());
     }
     // The default branch may have been renamed since.
-    Commit commit = history.log().commits().get(request.sha());
+    Commit commit = history.log().commit(request.sha());
     return base.equals(history.defaultBranch())
         || (commit != null && commit.onDefaultBranch() && commit.branch().equals(base));
   }

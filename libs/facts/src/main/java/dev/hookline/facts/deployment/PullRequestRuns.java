@@ -5,10 +5,7 @@ import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import dev.hookline.model.DeploymentStatus;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A deployment by a pull request's CI run is production only if the run starts after the merge.
@@ -18,9 +15,6 @@ import java.util.Map;
  */
 final class PullRequestRuns {
   private final History history;
-
-  /** The pull requests by their head and merge commits. It is filled at its first use. */
-  private final Map<String, List<PullRequestHistory>> requestsByCommit = new HashMap<>();
 
   PullRequestRuns(History history) {
     this.history = history;
@@ -38,13 +32,13 @@ final class PullRequestRuns {
   }
 
   private boolean wasMerged(String sha, Instant at) {
-    List<PullRequestHistory> requests = requestsWith(sha);
+    List<PullRequestHistory> requests = history.requests().withCommit(sha);
     // The head of a promotion is the merge commit of an earlier pull request.
     if (requests.stream().anyMatch(request -> isOpen(request, at))) {
       return false;
     }
     // If the event of the merge was lost, the push still shows it.
-    Commit commit = history.log().commits().get(sha);
+    Commit commit = history.log().commit(sha);
     return requests.stream().anyMatch(request -> isMerged(request, at))
         || (commit != null && commit.onDefaultBranch() && !commit.pushedAt().isAfter(at));
   }
@@ -55,20 +49,5 @@ final class PullRequestRuns {
 
   private static boolean isMerged(PullRequestHistory request, Instant at) {
     return request.mergedAt() != null && !request.end().isAfter(at);
-  }
-
-  private List<PullRequestHistory> requestsWith(String sha) {
-    if (requestsByCommit.isEmpty()) {
-      for (PullRequestHistory request : history.requests()) {
-        add(request.sha(), request);
-        add(request.latest().headSha(), request);
-        request.states().forEach(state -> add(state.headSha(), request));
-      }
-    }
-    return sha.isEmpty() ? List.of() : requestsByCommit.getOrDefault(sha, List.of());
-  }
-
-  private void add(String sha, PullRequestHistory request) {
-    requestsByCommit.computeIfAbsent(sha, unused -> new ArrayList<>()).add(request);
   }
 }

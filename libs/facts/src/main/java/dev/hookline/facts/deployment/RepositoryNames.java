@@ -4,7 +4,7 @@ import static dev.hookline.facts.deployment.ServiceDirectory.UNKNOWN;
 import static dev.hookline.facts.deployment.ServiceDirectory.lower;
 
 import dev.hookline.facts.graph.CloneObjects;
-import dev.hookline.facts.lookup.NameIndex;
+import dev.hookline.facts.incremental.NameIndex;
 import dev.hookline.model.Repository;
 import java.util.Collection;
 import java.util.Collections;

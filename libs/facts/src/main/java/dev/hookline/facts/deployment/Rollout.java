@@ -4,15 +4,16 @@ import dev.hookline.facts.change.Change;
 import dev.hookline.facts.graph.Timeline;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One commit of a service going live, in one or several environments. It counts once. */
 public final class Rollout {
   private final Deployment first;
-  private final Set<String> environments = new HashSet<>(2);
-  private final List<Change> changes = new ArrayList<>(1);
+  private final List<String> environments = new ArrayList<>(1);
+  private List<Change> changes = List.of();
+  private List<Change> linked = List.of();
   private boolean isRollback;
   private Instant rolledBackAt = Instant.MAX;
   private Instant failedAt = Instant.MAX;
@@ -36,6 +37,11 @@ public final class Rollout {
     return changes;
   }
 
+  /** Returns {@link #changes}, and the promotions, backports and mere reverts that it brought. */
+  public List<Change> linked() {
+    return linked;
+  }
+
   /** Returns whether it brought back an older commit. */
   public boolean isRollback() {
     return isRollback;
@@ -56,7 +62,9 @@ public final class Rollout {
   }
 
   void add(Deployment deployment) {
-    environments.add(deployment.environmentKey());
+    if (!hasReached(deployment.environmentKey())) {
+      environments.add(deployment.environmentKey());
+    }
     for (Instant failure : deployment.progress().failures()) {
       // Within one second, only the last state tells the order.
       if (failure.isAfter(deployment.liveAt())
@@ -64,6 +72,14 @@ public final class Rollout {
               && !deployment.progress().state().equals("success"))) {
         failedAt = Timeline.min(failedAt, failure);
       }
+    }
+  }
+
+  /** Replaces the lists of changes, so that a caller can keep an earlier list. */
+  void addChanges(List<Change> more, Predicate<Change> counts) {
+    if (!more.isEmpty()) {
+      linked = List.copyOf(Stream.concat(linked.stream(), more.stream()).toList());
+      changes = linked.stream().allMatch(counts) ? linked : linked.stream().filter(counts).toList();
     }
   }
 

@@ -3,89 +3,79 @@ package dev.hookline.facts.deployment;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.CommitGraph;
+import dev.hookline.facts.incremental.Dataflow;
+import dev.hookline.facts.incremental.Lookups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Groups the production deployments of a service into rollouts, and finds the rollbacks. */
 public final class Rollouts {
   /** A successful production deployment with its {@link Service#keyOf key} and its rollout. */
   public record Success(Deployment deployment, String key, Rollout rollout) {}
 
-  /** The indexes of the changes that certain edges lead to, and of those that guesses lead to. */
-  public record LiveChanges(BitSet certain, BitSet guessed) {
-    /** Returns whether a change is live, certainly or by a guess. */
-    public boolean has(int changeIndex) {
-      return certain.get(changeIndex) || guessed.get(changeIndex);
-    }
-  }
+  /** The indexes of the changes that are live without a guess, and of all live changes. */
+  public record LiveChanges(BitSet certain, BitSet all) {}
 
-  private Service service;
   private final List<Rollout> all = new ArrayList<>();
   private final List<Success> successes = new ArrayList<>();
+  private final Map<String, Success> liveByEnvironment = new HashMap<>();
+  private final Map<String, Rollout> latestByCommit = new HashMap<>();
 
-  /** When each commit was first live, by environment and hash. Only the constructor uses it. */
-  private final Map<List<String>, Instant> firstLive = new HashMap<>();
+  /** When each commit was first live, by environment and hash. */
+  private final Map<String, Map<String, Instant>> firstLive = new HashMap<>();
 
-  private final Map<Change, DeploymentLink> links;
-  private final LiveChanges liveChanges = new LiveChanges(new BitSet(), new BitSet());
+  private final Linker linker = new Linker();
+  private final DeployedCommits commits;
+  private Service service;
+  private Lookups lookups = Lookups.NONE;
+  private LiveChanges liveChanges = new LiveChanges(new BitSet(), new BitSet());
 
-  /** Goes through the successes of a service, oldest first. */
-  public Rollouts(Service service) {
+  private Rollouts(Service service) {
     this.service = service;
-    Map<String, Success> liveByEnvironment = new HashMap<>();
-    Map<String, Rollout> latestByCommit = new HashMap<>();
-    for (Deployment deployment :
-        service.deployments().stream().filter(Deployment::isLive).toList()) {
-      String sha = deployment.code().sha();
-      Success live = liveByEnvironment.get(deployment.environmentKey());
-      boolean replacesOtherCommit = live != null && !live.deployment().code().sha().equals(sha);
-      Rollout rollout = sha.isEmpty() ? null : latestByCommit.get(sha);
-      if (rollout == null
-          || (replacesOtherCommit && rollout.hasReached(deployment.environmentKey()))) {
-        rollout = new Rollout(deployment);
-        latestByCommit.put(sha, rollout);
-        all.add(rollout);
-      }
-      rollout.add(deployment);
-      firstLive.putIfAbsent(List.of(deployment.environmentKey(), sha), deployment.liveAt());
-      if (live != null && replacesOtherCommit && isRollback(deployment, live.deployment())) {
-        rollout.rollBack(live.rollout(), deployment.liveAt());
-      }
-      Success success = new Success(deployment, service.keyOf(deployment), rollout);
-      successes.add(success);
-      liveByEnvironment.put(deployment.environmentKey(), success);
-    }
-    firstLive.clear();
-    DeployedCommits commits =
-        new DeployedCommits(
-            service.changes().history(), successes.stream().map(Success::deployment).toList());
-    links = DeploymentLink.claim(service, all, successes, commits);
-    commits.visitLive(collectInto(liveChanges.certain()), collectInto(liveChanges.guessed()));
+    this.commits = new DeployedCommits(service.changes().history());
   }
 
   /**
-   * Makes these rollouts those of a newer version of the service, if that version would get equal
-   * rollouts. Returns whether it did.
+   * Returns the rollouts of a service.
+   *
+   * @param previous the rollouts of the last update, or null. They are extended and returned if the
+   *     service has only got later deployments, and nothing that they rest on has changed.
    */
-  public boolean reuseFor(Service newer) {
-    if (!service.shipsLike(newer)) {
-      return false;
+  public static Rollouts of(Service service, @Nullable Rollouts previous) {
+    List<Deployment> live = service.deployments().stream().filter(Deployment::isLive).toList();
+    if (previous != null && previous.leadsTo(service, live)) {
+      previous.service = service;
+      if (previous.append(live.subList(previous.successes.size(), live.size()))) {
+        return previous;
+      }
     }
-    // The rollouts refer to the older deployments, so the equal copies need not stay on the heap.
-    Collections.copy(newer.deployments(), service.deployments());
-    service = newer;
-    return true;
+    Rollouts rollouts = new Rollouts(service);
+    rollouts.append(live);
+    return rollouts;
   }
 
   /** Returns the first deployment of each change that the service has shipped. */
   public Map<Change, DeploymentLink> links() {
-    return links;
+    return linker.links;
+  }
+
+  /** Returns a new set of the indexes of the changes that the service has shipped. */
+  public BitSet linked() {
+    return (BitSet) linker.linked.clone();
+  }
+
+  /** Returns whether the changes that go into a branch reach the service. */
+  public boolean ships(String branch) {
+    return !all.isEmpty()
+        && (branch.equals(service.changes().history().defaultBranch())
+            || linker.branches.contains(branch));
   }
 
   /** Returns the service. */
@@ -109,6 +99,63 @@ public final class Rollouts {
    */
   public LiveChanges liveChanges() {
     return liveChanges;
+  }
+
+  private boolean leadsTo(Service newer, List<Deployment> live) {
+    BitSet moved = service.covered();
+    moved.xor(newer.covered());
+    return service.name().equals(newer.name())
+        && !moved.intersects(linker.met)
+        && !lookups.intersects(flow().changed())
+        && live.size() >= successes.size()
+        && (live.size() == successes.size() || all.size() >= Linker.ROLLOUTS_FOR_USUAL_GAP)
+        && IntStream.range(0, successes.size())
+            .allMatch(i -> successes.get(i).deployment().equals(live.get(i)));
+  }
+
+  /** Returns false if the later deployments change how the earlier ones are judged. */
+  private boolean append(List<Deployment> later) {
+    int total = successes.size() + later.size();
+    if (!later.isEmpty()) {
+      lookups = lookups.plus(flow().record(() -> addAll(later)));
+    }
+    return successes.size() == total;
+  }
+
+  private void addAll(List<Deployment> later) {
+    if (commits.append(later)) {
+      later.forEach(this::add);
+      linker.claim(this, commits);
+      liveChanges = new LiveChanges(new BitSet(), new BitSet());
+      commits.visitLive(collectInto(liveChanges.certain()), collectInto(liveChanges.all()));
+    }
+  }
+
+  private void add(Deployment deployment) {
+    String sha = deployment.code().sha();
+    String environment = deployment.environmentKey();
+    Success live = liveByEnvironment.get(environment);
+    boolean replacesOtherCommit = live != null && !live.deployment().code().sha().equals(sha);
+    Rollout rollout = sha.isEmpty() ? null : latestByCommit.get(sha);
+    if (rollout == null || (replacesOtherCommit && rollout.hasReached(environment))) {
+      rollout = new Rollout(deployment);
+      latestByCommit.put(sha, rollout);
+      all.add(rollout);
+    }
+    rollout.add(deployment);
+    firstLive
+        .computeIfAbsent(environment, unused -> new HashMap<>())
+        .putIfAbsent(sha, deployment.liveAt());
+    if (live != null && replacesOtherCommit && isRollback(deployment, live.deployment())) {
+      rollout.rollBack(live.rollout(), deployment.liveAt());
+    }
+    Success success = new Success(deployment, service.keyOf(deployment), rollout);
+    successes.add(success);
+    liveByEnvironment.put(environment, success);
+  }
+
+  private Dataflow flow() {
+    return service.changes().history().flow();
   }
 
   private IntConsumer collectInto(BitSet changes) {
@@ -135,7 +182,6 @@ public final class Rollouts {
   }
 
   private Instant firstLiveAt(Deployment deployment) {
-    return firstLive.getOrDefault(
-        List.of(deployment.environmentKey(), deployment.code().sha()), deployment.liveAt());
+    return firstLive.get(deployment.environmentKey()).get(deployment.code().sha());
   }
 }

@@ -58,11 +58,16 @@ public final class Service {
 
   /** Returns the key of a deployment of this service: 16 hex digits, unique in the organisation. */
   public String keyOf(Deployment deployment) {
+    return keyOf(changes.history().repository().id(), name, deployment);
+  }
+
+  /** Returns the key of a deployment of the service with this repository and name. */
+  public static String keyOf(long repoId, String name, Deployment deployment) {
     String identity =
         String.join(
             "\n",
             deployment.source(),
-            Long.toString(changes.history().repository().id()),
+            Long.toString(repoId),
             name,
             deployment.method(),
             deployment.id(),
@@ -103,12 +108,14 @@ public final class Service {
     return path.startsWith(directory) || (isDirectory && directory.startsWith(path));
   }
 
-  /** Returns whether all that {@link Rollouts} are derived from is equal. */
-  boolean shipsLike(Service other) {
-    return name.equals(other.name)
-        && changes.equals(other.changes)
-        && covered.equals(other.covered)
-        && deployments.equals(other.deployments);
+  /** Returns a new set of the indexes of the changes that it covers. */
+  public BitSet covered() {
+    return (BitSet) covered.clone();
+  }
+
+  /** Returns a value that is equal for two services with one name that cover the same paths. */
+  public List<Object> outline() {
+    return List.of(name, directories, excluded.stream().map(Service::outline).toList());
   }
 
   boolean covers(int changeIndex) {

@@ -1,7 +1,7 @@
 package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.facts.lookup.NameIndex;
+import dev.hookline.facts.incremental.NameIndex;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Repository;
 import java.util.ArrayList;

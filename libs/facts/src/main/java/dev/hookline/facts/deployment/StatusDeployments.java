@@ -4,15 +4,15 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.DeploymentStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /** The rule {@code by: deployment_status}: the provider reports each deployment's statuses. */
 final class StatusDeployments {
@@ -32,27 +32,32 @@ final class StatusDeployments {
   private final PullRequestRuns pullRequestRuns;
   private final HelperJobs helperJobs;
 
-  StatusDeployments(
+  private StatusDeployments(
       History history, Catalog.Rule rule, Environments environments, Patterns deployingJobs) {
     this.history = history;
     this.rule = rule;
     this.environments = environments;
     this.pullRequestRuns = new PullRequestRuns(history);
     this.helperJobs =
-        new HelperJobs(deployingJobs, history.repository().all(DeploymentStatus.class));
+        new HelperJobs(deployingJobs, history.repository().relation(DeploymentStatus.class));
   }
 
-  Stream<Deployment> find() {
-    return history
-        .repository()
-        .all(DeploymentStatus.class)
-        .sorted(STATUS_ORDER)
-        .collect(
-            Collectors.groupingBy(
-                DeploymentStatus::deploymentId, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(this::deployment);
+  /**
+   * Returns the deployments in their order. The first status of each stands for all its statuses.
+   */
+  static Supplier<List<Deployment>> find(
+      History history, Catalog.Rule rule, Environments environments, Patterns deployingJobs) {
+    StatusDeployments finder = new StatusDeployments(history, rule, environments, deployingJobs);
+    Relation<DeploymentStatus> statuses = history.repository().relation(DeploymentStatus.class);
+    Index<String, DeploymentStatus> byId =
+        statuses.index(DeploymentStatus::deploymentId, STATUS_ORDER);
+    return statuses
+        .derive(
+            status ->
+                byId.isFirst(status.deploymentId(), status)
+                    ? List.of(finder.deployment(byId.get(status.deploymentId())))
+                    : List.<Deployment>of())
+        .sorted(Deployment.ORDER);
   }
 
   private Deployment deployment(List<DeploymentStatus> statuses) {

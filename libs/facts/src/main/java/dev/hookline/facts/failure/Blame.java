@@ -47,13 +47,6 @@ public final class Blame {
     this.allRollouts = allRollouts;
     this.rules = rules;
     this.corrections = corrections;
-    for (Rollouts rollouts : allRollouts) {
-      Map<String, Rollout> byId = new HashMap<>();
-      for (Rollouts.Success success : rollouts.successes()) {
-        byId.putIfAbsent(success.deployment().id(), success.rollout());
-      }
-      byDeploymentId.put(rollouts, byId);
-    }
   }
 
   /**
@@ -136,8 +129,7 @@ public final class Blame {
   private @Nullable Cause namedOrLastRollout(IncidentCandidate incident, List<Rollouts> suspects) {
     Cause last = null;
     for (Rollouts suspect : suspects) {
-      Rollout named =
-          byDeploymentId.getOrDefault(suspect, Map.of()).get(incident.namedDeployment());
+      Rollout named = rolloutWithId(suspect, incident.namedDeployment());
       if (named != null) {
         return new Cause(suspect.service(), named, Cause.BY_NAME);
       }
@@ -148,6 +140,19 @@ public final class Blame {
       }
     }
     return last;
+  }
+
+  private @Nullable Rollout rolloutWithId(Rollouts rollouts, String id) {
+    if (id.isEmpty()) {
+      return null;
+    }
+    Map<String, Rollout> byId = byDeploymentId.computeIfAbsent(rollouts, unused -> new HashMap<>());
+    if (byId.isEmpty()) {
+      rollouts
+          .successes()
+          .forEach(success -> byId.putIfAbsent(success.deployment().id(), success.rollout()));
+    }
+    return byId.get(id);
   }
 
   private static IncidentFact.CausedBy columnsOf(Cause cause) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,18 +32,18 @@ public final class Hotfixes {
   private static final Duration MAX_MERGE_BACK_DELAY = Duration.ofDays(7);
 
   private final Changes changes;
-  private final List<Change> hotfixes;
+  private final Supplier<List<Change>> hotfixes;
 
   /** Finds the hotfixes among the changes of a repository. */
   public Hotfixes(Changes changes, Patterns patterns) {
     this.changes = changes;
-    this.hotfixes = changes.all().stream().filter(change -> isHotfix(change, patterns)).toList();
+    this.hotfixes = changes.all().filter(change -> isHotfix(change, patterns)).sorted(Change.ORDER);
   }
 
   /** Returns the rollouts of a service that ship a hotfix for the first time. */
   Set<Rollout> firstShippedBy(Map<Change, DeploymentLink> links) {
     List<Change> shipped =
-        hotfixes.stream()
+        hotfixes.get().stream()
             .filter(hotfix -> links.containsKey(hotfix) && !links.get(hotfix).isOld())
             .sorted(
                 Comparator.comparing((Change hotfix) -> links.get(hotfix).at())
@@ -92,7 +93,7 @@ public final class Hotfixes {
     if (hotfix.isPromotion()) {
       return rollout.first().code().sha().equals(hotfix.sha()) && !rollout.changes().isEmpty();
     }
-    return hotfix.whyNot() == null
+    return changes.whyNot(hotfix) == null
         || changes.originalsOf(hotfix).stream()
             .map(links::get)
             .anyMatch(link -> link != null && link.rollout().equals(rollout));

@@ -24,12 +24,14 @@ import org.jspecify.annotations.Nullable;
 public final class Outcomes {
   private static final Instant NEVER = Instant.MAX;
 
+  private final Rollouts rollouts;
   private final Blame blame;
   private final Corrections corrections;
   private final NavigableSet<Instant> successes = new TreeSet<>();
   private final Map<Rollout, Instant> revertedAt = new HashMap<>();
   private final Map<Rollout, Instant> hotfixedAt = new HashMap<>();
   private final Set<Rollout> rework = new HashSet<>();
+  private final Set<Rollout> failed = new HashSet<>();
 
   /**
    * Judges the rollouts. All incidents must have been attached to {@code blame}.
@@ -38,7 +40,6 @@ public final class Outcomes {
    */
   public Outcomes(
       Rollouts rollouts,
-      Map<Change, DeploymentLink> links,
       List<Revert> reverts,
       Hotfixes hotfixes,
       Blame blame,
@@ -46,12 +47,15 @@ public final class Outcomes {
       Duration window) {
     this.blame = blame;
     this.corrections = corrections;
-    for (Rollouts.Success success : rollouts.successes()) {
-      successes.addAll(success.deployment().progress().successes());
-    }
-    addReverts(reverts, links, window);
-    addHotfixes(rollouts.all(), hotfixes.firstShippedBy(links), window);
+    this.rollouts = rollouts;
+    addReverts(reverts, rollouts.links(), window);
+    addHotfixes(rollouts.all(), hotfixes.firstShippedBy(rollouts.links()), window);
     addRolloutsDuringFailures(rollouts.all());
+  }
+
+  /** Returns the rollouts that failed. */
+  public Set<Rollout> failed() {
+    return failed;
   }
 
   /** Returns the outcome of one of the rollouts. */
@@ -119,6 +123,7 @@ public final class Outcomes {
         rework.add(rollout);
       }
       if (failureOf(rollout) != null) {
+        failed.add(rollout);
         int from = Math.max(i + 1, Timeline.countBefore(rollouts, Rollout::at, noticedAt(rollout)));
         int until = Timeline.countUntil(rollouts, Rollout::at, recoveredAt(rollout));
         if (from < until) {
@@ -172,6 +177,15 @@ public final class Outcomes {
     return blame.incidentsOf(rollout).stream()
         .map(incident -> Objects.requireNonNullElse(incident.resolvedAt(), NEVER))
         .max(Comparator.naturalOrder())
-        .orElseGet(() -> Objects.requireNonNullElse(successes.higher(rollout.failedAt()), NEVER));
+        .orElseGet(() -> successAfter(rollout.failedAt()));
+  }
+
+  private Instant successAfter(Instant failedAt) {
+    if (successes.isEmpty() && !failedAt.equals(NEVER)) {
+      rollouts
+          .successes()
+          .forEach(success -> successes.addAll(success.deployment().progress().successes()));
+    }
+    return Objects.requireNonNullElse(successes.higher(failedAt), NEVER);
   }
 }

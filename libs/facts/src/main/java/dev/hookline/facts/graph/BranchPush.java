@@ -2,6 +2,7 @@ package dev.hookline.facts.graph;
 
 import dev.hookline.model.Commit;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
  *     unknown
  * @param after the branch's commit afterwards; never empty
  * @param commits the listed commits, oldest first
- * @param firstSeen the listed commits that no earlier push lists
+ * @param sequence its place among the pushes with the same time
  */
 public record BranchPush(
     String branch,
@@ -23,15 +24,40 @@ public record BranchPush(
     boolean onDefaultBranch,
     boolean byBot,
     List<Commit> commits,
-    List<Commit> firstSeen) {
+    long sequence) {
 
-  /** Returns the push that a merge implies. */
-  static BranchPush ofMerge(String branch, Instant at, String sha) {
-    return new BranchPush(branch, at, "", sha, false, false, false, false, List.of(), List.of());
+  /** The order in which pushes happened. */
+  public static final Comparator<BranchPush> ORDER =
+      Comparator.comparing(BranchPush::at)
+          .thenComparingLong(BranchPush::sequence)
+          .thenComparing(BranchPush::after);
+
+  /** Returns the push that a merge implies. It follows the reported pushes of its time. */
+  static BranchPush ofMerge(PullRequestHistory request) {
+    return new BranchPush(
+        request.latest().baseRef(),
+        request.end(),
+        "",
+        request.sha(),
+        false,
+        false,
+        false,
+        false,
+        List.of(),
+        Integer.MAX_VALUE + request.latest().number());
   }
 
-  BranchPush withFirstSeen(List<Commit> seen) {
+  /** Returns the position of a commit in the list; -1 if the push does not list it. */
+  public int positionOf(String sha) {
+    int position = commits.size() - 1;
+    while (position >= 0 && !commits.get(position).sha().equals(sha)) {
+      position--;
+    }
+    return position;
+  }
+
+  BranchPush withSequence(long place) {
     return new BranchPush(
-        branch, at, before, after, created, forced, onDefaultBranch, byBot, commits, seen);
+        branch, at, before, after, created, forced, onDefaultBranch, byBot, commits, place);
   }
 }

@@ -1,18 +1,14 @@
 package dev.hookline.facts.graph;
 
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.model.Commit;
+import dev.hookline.facts.incremental.Dataflow;
+import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.PullRequestChange;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * Guesses where branches start. The push that creates a branch lists the new commits, but not the
@@ -36,39 +32,43 @@ public final class BranchStarts {
    */
   public record UnknownStart(Instant at, String baseSha, boolean isHotfix, boolean isForMainLine) {}
 
-  private final PushLog log;
+  private final BranchLog branches;
+  private final PullRequests requests;
   private final String defaultBranch;
   private final Catalog catalog;
-  private final Map<String, Integer> mergesByBase = new TreeMap<>();
-  private final Map<String, List<PullRequestChange>> statesByBranch = new HashMap<>();
-  private final Set<String> longLivedTips = new HashSet<>();
-  private final Map<String, UnknownStart> unknownStarts = new HashMap<>();
-
-  /** The branch that release branches are cut from: the base of most merged pull requests. */
-  private final String developmentBranch;
+  private final Index<String, PullRequestChange> statesByBranch;
+  private final Supplier<String> developmentBranch;
 
   BranchStarts(
-      PushLog log, List<PullRequestHistory> requests, String defaultBranch, Catalog catalog) {
-    this.log = log;
+      Dataflow flow,
+      BranchLog branches,
+      PullRequests requests,
+      String defaultBranch,
+      Catalog catalog) {
+    this.branches = branches;
+    this.requests = requests;
     this.defaultBranch = defaultBranch;
     this.catalog = catalog;
-    requests.forEach(this::readRequest);
-    statesByBranch.values().forEach(list -> list.sort(Comparator.comparing(PullRequestChange::at)));
-    developmentBranch =
-        mergesByBase.keySet().stream()
-            .filter(branch -> !catalog.releaseBranches().matches(branch))
-            .max(
-                Comparator.<String>comparingInt(mergesByBase::get)
-                    .thenComparing(defaultBranch::equals))
-            .orElse(defaultBranch);
-    log.branches().forEach(this::readTips);
-    log.pushes().stream().filter(push -> !isLongLived(push)).forEach(this::readTopicPush);
-    requests.forEach(this::readHeadsWithoutPush);
+    this.statesByBranch =
+        requests
+            .all()
+            .indexEach(
+                (request, index) ->
+                    request.states().forEach(state -> index.accept(request.branch(), state)),
+                PullRequests.STATE_ORDER);
+    this.developmentBranch = flow.watch(this::findDevelopmentBranch);
   }
 
-  /** Returns the start of a commit's topic branch; null if the graph has the commit's ancestors. */
-  public @Nullable UnknownStart unknownStartOf(String sha) {
-    return longLivedTips.contains(sha) || log.hasParents(sha) ? null : unknownStarts.get(sha);
+  /** Release branches are cut from the base of most merged pull requests. */
+  private String findDevelopmentBranch() {
+    Map<String, Integer> merges = requests.mergeCounts();
+    return merges.keySet().stream()
+        .filter(branch -> !catalog.releaseBranches().matches(branch))
+        .max(
+            Comparator.<String>comparingInt(merges::get)
+                .thenComparing(defaultBranch::equals)
+                .thenComparing(Comparator.reverseOrder()))
+        .orElse(defaultBranch);
   }
 
   /** Returns whether a push is to a long-lived branch, also to a former default branch. */
@@ -78,7 +78,7 @@ public final class BranchStarts {
 
   boolean isLongLived(String branch) {
     return branch.equals(defaultBranch)
-        || mergesByBase.containsKey(branch)
+        || !requests.mergedInto(branch).isEmpty()
         || catalog.releaseBranches().matches(branch);
   }
 
@@ -88,7 +88,7 @@ public final class BranchStarts {
    */
   boolean isShared(BranchPush push) {
     return push.onDefaultBranch()
-        || push.branch().equals(developmentBranch)
+        || push.branch().equals(developmentBranch.get())
         || catalog.releaseBranches().matches(push.branch());
   }
 
@@ -98,68 +98,21 @@ public final class BranchStarts {
       return "";
     }
     if (catalog.releaseBranches().matches(push.branch())) {
-      return log.tip(developmentBranch, push.at());
+      return branches.tip(developmentBranch.get(), push.at());
     }
     return unknownStart(push.branch(), push.at()).baseSha();
   }
 
   /** The base is named by the next event of the branch's pull request, or is the default branch. */
-  private UnknownStart unknownStart(String branch, Instant at) {
-    List<PullRequestChange> states = statesByBranch.getOrDefault(branch, List.of());
+  UnknownStart unknownStart(String branch, Instant at) {
+    List<PullRequestChange> states = statesByBranch.get(branch);
     int next = Timeline.countBefore(states, PullRequestChange::at, at);
     String base = next < states.size() ? states.get(next).baseRef() : defaultBranch;
     String baseSha = next < states.size() ? states.get(next).baseSha() : "";
     return new UnknownStart(
         at,
-        baseSha.isEmpty() ? log.tip(base, at) : baseSha,
+        baseSha.isEmpty() ? branches.tip(base, at) : baseSha,
         catalog.hotfixes().matches(branch),
-        base.equals(defaultBranch) || base.equals(developmentBranch));
-  }
-
-  private void readRequest(PullRequestHistory request) {
-    if (request.mergedAt() != null) {
-      mergesByBase.merge(request.latest().baseRef(), 1, Integer::sum);
-    }
-    statesByBranch
-        .computeIfAbsent(request.branch(), branch -> new ArrayList<>(request.states().size()))
-        .addAll(request.states());
-  }
-
-  private void readTips(List<BranchPush> pushes) {
-    if (isLongLived(pushes.get(0))) {
-      for (BranchPush push : pushes) {
-        longLivedTips.add(push.before());
-        longLivedTips.add(push.after());
-      }
-    }
-  }
-
-  /** The new commits of a push start where its {@code before} starts, if that commit is known. */
-  private void readTopicPush(BranchPush push) {
-    boolean followsKnownCommit = !push.forced() && isPushedOrImported(push.before());
-    UnknownStart start =
-        followsKnownCommit ? unknownStartOf(push.before()) : unknownStart(push.branch(), push.at());
-    if (start != null) {
-      for (Commit commit : push.firstSeen()) {
-        unknownStarts.put(commit.sha(), start);
-      }
-    }
-  }
-
-  /** The pushes to a fork are never reported, and other pushes may be lost. */
-  private void readHeadsWithoutPush(PullRequestHistory request) {
-    for (PullRequestChange state : request.states()) {
-      Commit head = log.commits().get(state.headSha());
-      if ((head == null || !head.branch().equals(request.branch()))
-          && !isLongLived(request.branch())) {
-        unknownStarts.computeIfAbsent(
-            state.headSha(), sha -> unknownStart(request.branch(), state.at()));
-      }
-    }
-  }
-
-  private boolean isPushedOrImported(String sha) {
-    return !sha.isEmpty()
-        && (longLivedTips.contains(sha) || log.commits().containsKey(sha) || log.hasParents(sha));
+        base.equals(defaultBranch) || base.equals(developmentBranch.get()));
   }
 }

@@ -1,23 +1,28 @@
 package dev.hookline.facts.graph;
 
-import java.time.Instant;
-import java.util.ArrayDeque;
+import dev.hookline.facts.graph.Edge.Basis;
+import dev.hookline.facts.incremental.Dataflow;
+import dev.hookline.facts.incremental.Relation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A graph in which an edge says that one commit contains another commit. An edge is certain or a
  * guess. The graph may have cycles, because it is made of what senders claim.
+ *
+ * <p>A rule that asks about a commit runs again if that commit or one of its ancestors changes.
  */
 public final class CommitGraph {
   /** The minimum length of an abbreviated hash. */
@@ -26,59 +31,53 @@ public final class CommitGraph {
   /** The maximum number of commits to visit in all checks of gaps. Later gaps stay open. */
   private static final long MAX_GAP_VISITS = 20_000_000;
 
-  /** Why a commit is held to contain another commit. */
-  enum Basis {
-    /** The provider or git states it. Only such an edge is certain. */
-    STATED,
-    /** The commits followed each other on one branch. */
-    ORDER,
-    /** The first commit's branch was probably cut from the other commit. */
-    BRANCH_START
-  }
+  private static final Comparator<Edge> GAP_ORDER =
+      Comparator.comparing(Edge::gapAt).thenComparing(Edge::sha).thenComparing(Edge::contained);
 
-  /** Two commits that followed each other on a branch, with unreported pushes between them. */
-  record Gap(Instant at, String later, String earlier) {}
-
-  record Edge(Node target, Basis basis) {}
-
-  static final class Node {
+  private static final class Node {
     final int index;
-    final List<Edge> edges = new ArrayList<>(2);
 
-    /** No commit contains a commit with a higher rank. */
-    int rank;
-
-    long lastSearch;
+    /** The number of edges that name the commit. Without any, it is not known. */
+    int edges;
 
     Node(int index) {
       this.index = index;
     }
   }
 
-  private final Map<String, Node> nodes = new LinkedHashMap<>();
+  private final Map<String, Node> nodes = new HashMap<>();
+  private final List<String> hashes = new ArrayList<>();
   private final NavigableSet<String> sortedHashes = new TreeSet<>();
-
-  /**
-   * The targets of all edges as indexes, because each service of a monorepo walks the whole graph.
-   * The edges of commit i start at {@code firstEdge[i]}. A guessed edge holds the bitwise
-   * complement of the index.
-   */
-  private int[] targets = {};
-
-  private int[] firstEdge = {};
+  private final IntLists edges = new IntLists();
+  private final BitSet changed = new BitSet();
+  private final Dataflow.Keys keys;
+  private final Supplier<List<Edge>> gaps;
+  private Set<Edge> bridges = Set.of();
+  private Ranks ranks = new Ranks(edges, 0);
+  private long[] lastSearch = {};
   private long searches;
   private long visits;
 
-  CommitGraph() {}
+  CommitGraph(Dataflow flow, Relation<Edge> allEdges) {
+    keys = flow.newKeys();
+    gaps = allEdges.filter(edge -> edge.gapAt() != null).sorted(GAP_ORDER);
+    allEdges.observe(this::update);
+    flow.addStep(this::complete);
+  }
 
-  /** Returns a new list of the known commits. A commit's position in it is its index. */
-  public List<String> hashes() {
-    return List.copyOf(nodes.keySet());
+  /** Returns the index of a commit, also if it is not known. An index never changes. */
+  public int indexOf(String sha) {
+    return node(sha).index;
+  }
+
+  /** Returns the commit that has an index. */
+  public String hashOf(int index) {
+    return hashes.get(index);
   }
 
   /** Returns whether a push, a pull request or an import names this commit. */
   public boolean isKnown(String sha) {
-    return nodes.containsKey(sha);
+    return known(sha) != null;
   }
 
   /** Returns the only known commit that starts with this hash, or else the hash itself. */
@@ -87,10 +86,11 @@ public final class CommitGraph {
       return hash;
     }
     if (sortedHashes.isEmpty()) {
-      sortedHashes.addAll(nodes.keySet());
+      sortedHashes.addAll(hashes);
     }
+    keys.read(prefixOf(hash));
     Set<String> matches = sortedHashes.subSet(hash, hash + Character.MAX_VALUE);
-    List<String> firstTwo = matches.stream().limit(2).toList();
+    List<String> firstTwo = matches.stream().filter(this::isKnown).limit(2).toList();
     return firstTwo.size() == 1 ? firstTwo.get(0) : hash;
   }
 
@@ -99,46 +99,63 @@ public final class CommitGraph {
    * a branch. It does not trust a guess of where a branch starts, which is wrong too often.
    */
   public boolean contains(String sha, String ancestor) {
-    Node start = nodes.get(sha);
-    Node target = nodes.get(ancestor);
+    Node start = known(sha);
+    Node target = known(ancestor);
     if (start == null || target == null) {
       return false;
     }
+    // It searches level by level, so that the number of visits depends on no order of edges.
     searches++;
-    Deque<Node> open = new ArrayDeque<>(List.of(start));
-    while (!open.isEmpty()) {
-      Node node = open.remove();
-      visits++;
-      if (node.index == target.index) {
-        return true;
-      }
-      if (node.rank >= target.rank && node.lastSearch != searches) {
-        node.lastSearch = searches;
-        for (Edge edge : node.edges) {
-          if (edge.basis() != Basis.BRANCH_START) {
-            open.add(edge.target());
+    List<Integer> level = List.of(start.index);
+    while (!level.isEmpty() && !level.contains(target.index)) {
+      List<Integer> next = new ArrayList<>();
+      for (int commit : level) {
+        if (ranks.of(commit) >= ranks.of(target.index) && lastSearch[commit] != searches) {
+          lastSearch[commit] = searches;
+          for (int edge = edges.first(commit); edge != IntLists.END; edge = edges.next(edge)) {
+            if (!Basis.BRANCH_START.isOf(edges.value(edge))) {
+              next.add(Edge.targetOf(edges.value(edge)));
+            }
           }
         }
       }
+      visits += level.size();
+      level = next;
     }
-    return false;
+    return !level.isEmpty();
   }
 
   /**
    * Visits a commit and the commits that it contains, and adds them to {@code seen}.
    *
    * @param seen commits of earlier calls, which are not visited again
-   * @param certain gets the {@link #hashes indexes} of the commits that certain edges lead to
+   * @param certain gets the {@link #indexOf indexes} of the commits that certain edges lead to
    * @param guessed then gets the indexes of the commits that only a guess leads to
    */
   public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
-    Node start = nodes.get(sha);
+    Node start = known(sha);
     if (start != null) {
       List<Integer> guesses = new ArrayList<>();
       visit(start.index, guesses, seen, certain);
       for (int i = 0; i < guesses.size(); i++) {
         visit(guesses.get(i), guesses, seen, guessed);
       }
+    }
+  }
+
+  /** Like {@link #visitNew}, but follows no guess. */
+  public void visitCertain(String sha, BitSet seen, IntConsumer visitor) {
+    Node start = known(sha);
+    if (start != null) {
+      visit(start.index, new ArrayList<>(), seen, visitor);
+    }
+  }
+
+  /** Makes the rules run again that have asked about these commits, or about a descendant. */
+  public void invalidate(BitSet commits) {
+    if (!commits.isEmpty()) {
+      ranks.withDescendants(commits).stream().mapToObj(hashes::get).forEach(keys::change);
+      commits.clear();
     }
   }
 
@@ -151,59 +168,87 @@ public final class CommitGraph {
       if (!seen.get(commit)) {
         seen.set(commit);
         visitor.accept(commit);
-        for (int i = firstEdge[commit]; i < firstEdge[commit + 1]; i++) {
-          if (targets[i] < 0) {
-            guesses.add(~targets[i]);
-          } else {
+        for (int edge = edges.first(commit); edge != IntLists.END; edge = edges.next(edge)) {
+          if (Basis.STATED.isOf(edges.value(edge))) {
             open = size < open.length ? open : Arrays.copyOf(open, 2 * size);
-            open[size++] = targets[i];
+            open[size++] = Edge.targetOf(edges.value(edge));
+          } else {
+            guesses.add(Edge.targetOf(edges.value(edge)));
           }
         }
       }
     }
   }
 
-  /** Adds a commit, unless its hash is empty. */
-  void addCommit(String sha) {
-    if (!sha.isEmpty()) {
-      node(sha);
+  private void update(Edge edge, boolean isAdded) {
+    for (String sha : List.of(edge.sha(), edge.contained())) {
+      Node node = node(sha);
+      boolean wasKnown = node.edges > 0;
+      node.edges += isAdded ? 1 : -1;
+      if (wasKnown != (node.edges > 0)) {
+        changed.set(node.index);
+        keys.change(prefixOf(sha));
+      }
+    }
+    if (!edge.sha().equals(edge.contained())) {
+      changed.set(indexOf(edge.sha()));
+      if (edge.gapAt() == null) {
+        link(edge, isAdded);
+      }
     }
   }
 
-  /** Adds an edge with both its commits, unless a hash is empty or both are the same. */
-  void addEdge(String sha, String contained, Basis basis) {
-    if (!sha.isEmpty() && !contained.isEmpty() && !contained.equals(sha)) {
-      node(sha).edges.add(new Edge(node(contained), basis));
+  /** Ranks the commits. Bridges each gap by a guess, unless that would close a cycle. */
+  private void complete() {
+    if (changed.isEmpty()) {
+      return;
     }
-  }
-
-  /** Finishes the graph. Bridges each gap by a guess, unless that would close a cycle. */
-  void complete(List<Gap> gaps) {
+    Set<Edge> previous = bridges;
+    previous.forEach(gap -> link(gap, false));
     // Ranks that hold with all bridges also hold with some of them.
-    gaps.forEach(gap -> node(gap.later()).edges.add(new Edge(node(gap.earlier()), Basis.ORDER)));
-    Ranks.assign(nodes.values());
-    for (Gap gap : gaps) {
-      List<Edge> edges = node(gap.later()).edges;
-      edges.remove(edges.size() - 1);
-    }
-    for (Gap gap : gaps) {
-      boolean isInNoCycle = node(gap.later()).rank > node(gap.earlier()).rank;
-      if (isInNoCycle || (visits < MAX_GAP_VISITS && !contains(gap.earlier(), gap.later()))) {
-        addEdge(gap.later(), gap.earlier(), Basis.ORDER);
+    gaps.get().forEach(gap -> link(gap, true));
+    ranks = new Ranks(edges, hashes.size());
+    gaps.get().forEach(gap -> link(gap, false));
+    bridges = new HashSet<>();
+    lastSearch = new long[hashes.size()];
+    visits = 0;
+    for (Edge gap : gaps.get()) {
+      int later = indexOf(gap.sha());
+      boolean isInCycle = ranks.of(later) == ranks.of(indexOf(gap.contained()));
+      boolean isBridged =
+          !isInCycle || (visits < MAX_GAP_VISITS && !contains(gap.contained(), gap.sha()));
+      if (isBridged && bridges.add(gap)) {
+        link(gap, true);
+      }
+      if (bridges.contains(gap) != previous.contains(gap)) {
+        changed.set(later);
       }
     }
-    firstEdge = new int[nodes.size() + 1];
-    IntStream.Builder allTargets = IntStream.builder();
-    for (Node node : nodes.values()) {
-      for (Edge edge : node.edges) {
-        allTargets.add(edge.basis() == Basis.STATED ? edge.target().index : ~edge.target().index);
-      }
-      firstEdge[node.index + 1] = firstEdge[node.index] + node.edges.size();
-    }
-    targets = allTargets.build().toArray();
+    invalidate(changed);
+  }
+
+  private void link(Edge edge, boolean isAdded) {
+    edges.update(indexOf(edge.sha()), edge.basis().pack(indexOf(edge.contained())), isAdded);
+  }
+
+  private @Nullable Node known(String sha) {
+    keys.read(sha);
+    Node node = nodes.get(sha);
+    return node == null || node.edges == 0 ? null : node;
   }
 
   private Node node(String sha) {
-    return nodes.computeIfAbsent(sha, key -> new Node(nodes.size()));
+    Node node = nodes.computeIfAbsent(sha, unused -> new Node(hashes.size()));
+    if (node.index == hashes.size()) {
+      hashes.add(sha);
+      if (!sortedHashes.isEmpty()) {
+        sortedHashes.add(sha);
+      }
+    }
+    return node;
+  }
+
+  private static String prefixOf(String hash) {
+    return hash.substring(0, Math.min(hash.length(), MIN_HASH_LENGTH));
   }
 }

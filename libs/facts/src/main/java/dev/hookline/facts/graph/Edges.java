@@ -1,17 +1,17 @@
 package dev.hookline.facts.graph;
 
-import dev.hookline.facts.graph.CommitGraph.Basis;
-import dev.hookline.facts.graph.CommitGraph.Gap;
+import dev.hookline.facts.graph.Edge.Basis;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the edges of the commit graph.
@@ -27,108 +27,120 @@ final class Edges {
   /** The maximum number of first parents to follow to the end of what an import has read. */
   private static final int MAX_IMPORTED_GAP = 1_000;
 
-  private final CommitGraph graph = new CommitGraph();
-  private final List<Gap> gaps = new ArrayList<>();
-  private final Map<String, PullRequestHistory> byMergeCommit = new HashMap<>();
-  private final Map<String, Instant> firstSeenAt = new HashMap<>();
+  /** The maximum number of force pushes in a row through which their base is followed. */
+  private static final int MAX_FORCE_PUSHES = 100;
 
-  /**
-   * The commits that a push has brought as its {@code after}. That push tells what they contain.
-   */
-  private final Set<String> tips = new HashSet<>();
-
+  private final List<Edge> found = new ArrayList<>();
   private final PushLog log;
+  private final PullRequests requests;
+  private final BranchLog branches;
   private final BranchStarts starts;
   private final boolean marksForcePushes;
 
-  private Edges(PushLog log, BranchStarts starts, boolean marksForcePushes) {
+  private Edges(
+      PushLog log,
+      PullRequests requests,
+      BranchLog branches,
+      BranchStarts starts,
+      boolean marksForcePushes) {
     this.log = log;
+    this.requests = requests;
+    this.branches = branches;
     this.starts = starts;
     this.marksForcePushes = marksForcePushes;
   }
 
-  static CommitGraph graphOf(
+  static Relation<Edge> of(
       RepositoryObjects repository,
       CloneObjects git,
       PushLog log,
-      List<PullRequestHistory> requests,
+      PullRequests requests,
+      BranchLog branches,
       BranchStarts starts) {
-    Edges edges = new Edges(log, starts, !repository.source().equals("gitlab"));
-    edges.addCommits(git);
-    requests.forEach(edges::addRequest);
-    log.branches().forEach(edges::addBranch);
-    git.gaps().forEach((sha, earlierTip) -> edges.guess(sha, earlierTip, Basis.ORDER));
-    edges.continueClone(git, log.to(repository.defaultBranch()));
-    edges.gaps.sort(Comparator.comparing(Gap::at));
-    edges.graph.complete(edges.gaps);
-    return edges.graph;
+    Edges edges = new Edges(log, requests, branches, starts, !repository.source().equals("gitlab"));
+    String defaultBranch = repository.defaultBranch();
+    return log.imported()
+        .derive(commit -> edges.collect(() -> edges.addParents(commit)))
+        .plus(requests.all().derive(request -> edges.collect(() -> edges.addRequest(request))))
+        .plus(branches.pushes().derive(push -> edges.collect(() -> edges.addPush(push))))
+        .plus(
+            repository
+                .flow()
+                .compute(() -> edges.collect(() -> edges.addClone(git, defaultBranch))));
   }
 
-  /** Commits enter the graph in the order of time, which keeps searches short. */
-  private void addCommits(CloneObjects git) {
-    git.commits().keySet().forEach(graph::addCommit);
-    for (BranchPush push : log.pushes()) {
-      graph.addCommit(push.after());
-      push.firstSeen().forEach(commit -> firstSeenAt.put(commit.sha(), push.at()));
-      if (!push.commits().isEmpty()) {
-        tips.add(push.after());
-      }
-    }
-    for (Commit commit : log.imported().values()) {
-      commit.parents().forEach(parent -> graph.addEdge(commit.sha(), parent, Basis.STATED));
-    }
+  private List<Edge> collect(Runnable addEdges) {
+    found.clear();
+    addEdges.run();
+    return List.copyOf(found);
+  }
+
+  private void addParents(Commit commit) {
+    addCommit(commit.sha());
+    commit.parents().forEach(parent -> addEdge(commit.sha(), parent, Basis.STATED));
   }
 
   private void addRequest(PullRequestHistory request) {
     String head = request.latest().headSha();
+    boolean isFromLongLived = starts.isLongLived(request.branch());
     if (request.mergedAt() != null) {
-      graph.addCommit(request.sha());
-      graph.addEdge(request.sha(), head, request.isShaGuessed() ? Basis.ORDER : Basis.STATED);
-      byMergeCommit.put(request.sha(), request);
-      if (!tips.contains(head) && !request.isFromFork() && starts.isLongLived(request.branch())) {
-        addGap(request.end(), head, log.tip(request.branch(), request.end()));
+      addEdge(request.sha(), head, request.isShaGuessed() ? Basis.ORDER : Basis.STATED);
+      addCommit(request.sha());
+      if (isFromLongLived && !request.isFromFork() && !isTip(head)) {
+        addGap(request.end(), head, branches.tip(request.branch(), request.end()));
       }
     }
-    if (!starts.isLongLived(request.branch())) {
-      request.states().forEach(state -> graph.addCommit(state.headSha()));
+    if (!isFromLongLived) {
+      request.states().forEach(state -> addCommit(state.headSha()));
     }
   }
 
-  private void addBranch(List<BranchPush> pushes) {
-    String previousTip = "";
-    String previousBase = "";
-    List<Commit> previousCommits = List.of();
-    for (BranchPush push : pushes) {
-      push.commits().forEach(commit -> graph.addEdge(push.after(), commit.sha(), Basis.STATED));
-      String beforeSha = push.before().isEmpty() ? previousTip : push.before();
-      if (isReset(push, beforeSha)) {
-        previousBase = "";
-      } else if (push.created() || beforeSha.isEmpty()) {
-        previousBase = "";
-        guessStart(push, starts.guessStart(push), Basis.BRANCH_START);
-      } else if (!push.forced()) {
-        previousBase = beforeSha;
-        addFastForward(push, beforeSha, previousTip);
-      } else if (starts.isLongLived(push)
-          && !starts.isShared(push)
-          && rebases(push, previousCommits)) {
-        // The lower branch of a stack keeps the work that was merged into it.
-        guess(push.after(), beforeSha, Basis.ORDER);
-      } else if (previousBase.isEmpty()) {
-        guessStart(push, starts.guessStart(push), Basis.BRANCH_START);
-      } else {
-        // Most force pushes replace only the commits of the previous push.
-        guessStart(push, previousBase, Basis.ORDER);
-      }
-      previousTip = push.after();
-      previousCommits = push.commits();
+  private void addPush(BranchPush push) {
+    List<BranchPush> earlier = branches.before(push);
+    String previousTip = tipAfter(earlier, earlier.size());
+    String beforeSha = push.before().isEmpty() ? previousTip : push.before();
+    push.commits().forEach(commit -> addEdge(push.after(), commit.sha(), Basis.STATED));
+    if (isReset(push, beforeSha)) {
+      // The branch is back at an older commit, whose ancestors are known.
+    } else if (push.created() || beforeSha.isEmpty()) {
+      guessStart(push, "");
+    } else if (!push.forced()) {
+      addFastForward(push, beforeSha, previousTip);
+    } else if (starts.isLongLived(push)
+        && !starts.isShared(push)
+        && !earlier.isEmpty()
+        && rebases(push, earlier.get(earlier.size() - 1).commits())) {
+      // The lower branch of a stack keeps the work that was merged into it.
+      guess(push.after(), beforeSha, Basis.ORDER);
+    } else {
+      // Most force pushes replace only the commits of the previous push.
+      guessStart(push, baseOfLast(earlier));
     }
+    addCommit(push.after());
+  }
+
+  private static String tipAfter(List<BranchPush> pushes, int count) {
+    return count == 0 ? "" : pushes.get(count - 1).after();
+  }
+
+  /** Returns the commit that the last push without force followed; empty if it is unknown. */
+  private String baseOfLast(List<BranchPush> pushes) {
+    for (int i = pushes.size() - 1; i >= Math.max(0, pushes.size() - MAX_FORCE_PUSHES); i--) {
+      BranchPush push = pushes.get(i);
+      String beforeSha = push.before().isEmpty() ? tipAfter(pushes, i) : push.before();
+      if (push.created() || beforeSha.isEmpty() || isReset(push, beforeSha)) {
+        return "";
+      } else if (!push.forced()) {
+        return beforeSha;
+      }
+    }
+    return "";
   }
 
   /** Returns whether a push has a new commit with the subject of each given commit but a merge. */
-  private static boolean rebases(BranchPush push, List<Commit> commits) {
+  private boolean rebases(BranchPush push, List<Commit> commits) {
     Set<String> subjects =
-        push.firstSeen().stream().map(Commit::subject).collect(Collectors.toSet());
+        log.firstSeen(push).stream().map(Commit::subject).collect(Collectors.toSet());
     List<Commit> work =
         commits.stream().filter(commit -> !commit.subject().startsWith("Merge ")).toList();
     return !work.isEmpty() && work.stream().map(Commit::subject).allMatch(subjects::contains);
@@ -140,7 +152,7 @@ final class Edges {
     } else {
       addGap(push.at(), beforeSha, previousTip);
       if (isKnownNotForced(push)) {
-        graph.addEdge(push.after(), beforeSha, Basis.STATED);
+        addEdge(push.after(), beforeSha, Basis.STATED);
       } else {
         guess(push.after(), beforeSha, Basis.ORDER);
       }
@@ -168,22 +180,29 @@ final class Edges {
     if (push.commits().isEmpty()) {
       return true;
     }
-    Commit previous = log.commits().get(push.before());
+    Commit previous = log.commit(push.before());
     Commit last = push.commits().get(push.commits().size() - 1);
-    boolean listsKnownCommits = push.firstSeen().size() < push.commits().size();
-    boolean isNewMerge = last.subject().startsWith("Merge ") && push.firstSeen().contains(last);
+    boolean isNewMerge = last.subject().startsWith("Merge ") && log.isFirstSeen(last, push);
     return (previous != null && last.authoredAt().isBefore(previous.authoredAt()))
-        || (!push.onDefaultBranch() && listsKnownCommits && !isNewMerge);
+        || (!push.onDefaultBranch() && listsKnownCommits(push) && !isNewMerge);
   }
 
-  /** A push that lists a known commit needs no guess of its start, and a topic branch gets none. */
-  private void guessStart(BranchPush push, String start, Basis basis) {
-    boolean listsOnlyNewCommits =
-        !push.commits().isEmpty() && push.firstSeen().size() == push.commits().size();
-    if (listsOnlyNewCommits && starts.isLongLived(push)) {
+  /**
+   * A push that lists a known commit needs no guess of its start, and a topic branch gets none.
+   *
+   * @param base the commit that the push probably follows; empty if it starts its branch
+   */
+  private void guessStart(BranchPush push, String base) {
+    if (starts.isLongLived(push) && !push.commits().isEmpty() && !listsKnownCommits(push)) {
+      String start = base.isEmpty() ? starts.guessStart(push) : base;
+      Basis basis = base.isEmpty() ? Basis.BRANCH_START : Basis.ORDER;
       guess(push.after(), start, basis);
       guessOrder(push, start, basis);
     }
+  }
+
+  private boolean listsKnownCommits(BranchPush push) {
+    return log.firstSeen(push).size() < push.commits().size();
   }
 
   /**
@@ -195,11 +214,11 @@ final class Edges {
     boolean hasMerge = hasMerge(push);
     String previous = start;
     for (Commit commit : push.commits()) {
-      boolean isNew = commit.equals(log.commits().get(commit.sha()));
+      boolean isNew = log.isFirstSeen(commit, push);
       boolean followsPrevious =
           isNew ? !hasMerge || isMergeInto(push.branch(), commit.sha()) : isQueued(commit, push);
       if (followsPrevious) {
-        if (!isNew || !tips.contains(commit.sha())) {
+        if (!isNew || !isTip(commit.sha())) {
           guess(commit.sha(), previous, previous.equals(start) ? startBasis : Basis.ORDER);
         }
         previous = commit.sha();
@@ -209,10 +228,8 @@ final class Edges {
 
   /** A merge queue pushes each merge commit to a branch of its own, and then several at once. */
   private boolean isQueued(Commit known, BranchPush push) {
-    PullRequestHistory request = byMergeCommit.get(known.sha());
-    return request != null
-        && request.latest().baseRef().equals(push.branch())
-        && !known.sha().equals(request.latest().headSha())
+    return isMergeInto(push.branch(), known.sha())
+        && !known.sha().equals(headOfMerge(known.sha()))
         && !known.sha().equals(push.after());
   }
 
@@ -220,9 +237,7 @@ final class Edges {
   private boolean hasMerge(BranchPush push) {
     Set<String> listed = new HashSet<>();
     for (Commit commit : push.commits()) {
-      PullRequestHistory request = byMergeCommit.get(commit.sha());
-      if (commit.subject().startsWith("Merge ")
-          || (request != null && listed.contains(request.latest().headSha()))) {
+      if (commit.subject().startsWith("Merge ") || listed.contains(headOfMerge(commit.sha()))) {
         return true;
       }
       listed.add(commit.sha());
@@ -231,19 +246,36 @@ final class Edges {
   }
 
   private boolean isMergeInto(String branch, String sha) {
-    PullRequestHistory request = byMergeCommit.get(sha);
-    return request != null && request.latest().baseRef().equals(branch);
+    return lastMergedAs(sha).filter(request -> request.baseRef().equals(branch)).isPresent();
+  }
+
+  private @Nullable String headOfMerge(String sha) {
+    return lastMergedAs(sha).map(PullRequest::headSha).orElse(null);
+  }
+
+  private Optional<PullRequest> lastMergedAs(String sha) {
+    return requests.mergedAs(sha).stream()
+        .max(PullRequestHistory.BY_NUMBER)
+        .map(PullRequestHistory::latest);
+  }
+
+  /** Returns whether a push has brought a commit as its {@code after}, and so tells its content. */
+  private boolean isTip(String sha) {
+    return log.fromOrTo(sha).stream()
+        .anyMatch(push -> push.after().equals(sha) && !push.commits().isEmpty());
   }
 
   /** Returns whether a push moves a branch back to an older commit. GitLab does not say so. */
   private boolean isReset(BranchPush push, String beforeSha) {
-    Instant afterAt = firstSeenAt.get(push.after());
-    Instant beforeAt = firstSeenAt.get(beforeSha);
-    return afterAt != null
-        && beforeAt != null
-        && afterAt.isBefore(beforeAt)
-        && beforeAt.isBefore(push.at())
-        && push.firstSeen().isEmpty();
+    if (!log.firstSeen(push).isEmpty()) {
+      return false;
+    }
+    List<BranchPush> withAfter = log.listing(push.after());
+    List<BranchPush> withBefore = log.listing(beforeSha);
+    return !withAfter.isEmpty()
+        && !withBefore.isEmpty()
+        && withAfter.get(0).at().isBefore(withBefore.get(0).at())
+        && withBefore.get(0).at().isBefore(push.at());
   }
 
   /** Notes lost pushes. The part of a gap that real parents fill is left out. */
@@ -255,17 +287,18 @@ final class Edges {
     for (int steps = 0; log.hasParents(oldest); steps++) {
       List<String> parents = log.parents(oldest);
       oldest = parents.isEmpty() ? earlier : parents.get(0);
-      if (oldest.equals(earlier) || tips.contains(oldest) || steps == MAX_IMPORTED_GAP) {
+      if (oldest.equals(earlier) || isTip(oldest) || steps == MAX_IMPORTED_GAP) {
         return;
       }
     }
-    gaps.add(new Gap(at, oldest, earlier));
+    found.add(new Edge(oldest, earlier, Basis.ORDER, at));
   }
 
   /** The provider's first push probably contains the tip of a clone that ends before that push. */
-  private void continueClone(CloneObjects git, List<BranchPush> defaultBranchPushes) {
-    if (!defaultBranchPushes.isEmpty() && !git.tip().isEmpty()) {
-      BranchPush first = defaultBranchPushes.get(0);
+  private void addClone(CloneObjects git, String defaultBranch) {
+    git.gaps().forEach((sha, earlierTip) -> guess(sha, earlierTip, Basis.ORDER));
+    if (!git.tip().isEmpty() && !branches.to(defaultBranch).isEmpty()) {
+      BranchPush first = branches.to(defaultBranch).get(0);
       if (git.commits().get(git.tip()).pushedAt().isBefore(first.at())) {
         guess(first.before().isEmpty() ? first.after() : first.before(), git.tip(), Basis.ORDER);
       }
@@ -274,7 +307,23 @@ final class Edges {
 
   private void guess(String sha, String contained, Basis basis) {
     if (!log.hasParents(sha)) {
-      graph.addEdge(sha, contained, basis);
+      addEdge(sha, contained, basis);
+    }
+  }
+
+  /** Adds an edge, unless a hash is empty or both are the same. */
+  private void addEdge(String sha, String contained, Basis basis) {
+    if (!sha.isEmpty() && !contained.isEmpty() && !contained.equals(sha)) {
+      found.add(new Edge(sha, contained, basis, /* gapAt= */ null));
+    }
+  }
+
+  /** Makes a commit known, unless its hash is empty or the last edge names it. */
+  private void addCommit(String sha) {
+    Edge last = found.isEmpty() ? null : found.get(found.size() - 1);
+    if (!sha.isEmpty()
+        && (last == null || !(last.sha().equals(sha) || last.contained().equals(sha)))) {
+      found.add(new Edge(sha, sha, Basis.STATED, /* gapAt= */ null));
     }
   }
 }

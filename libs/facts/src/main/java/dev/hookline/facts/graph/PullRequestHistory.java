@@ -1,15 +1,10 @@
 package dev.hookline.facts.graph;
 
-import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +22,14 @@ public record PullRequestHistory(
     String sha,
     boolean isShaGuessed) {
 
-  private static final Comparator<PullRequestChange> STATE_ORDER =
-      Comparator.comparing(PullRequestChange::at)
-          .thenComparing(state -> !state.action().equals("opened"))
-          .thenComparing(state -> state.state().equals("merged"))
-          .thenComparing(state -> !state.state().equals("open"))
-          .thenComparing(PullRequestChange::draft)
-          .thenComparing(PullRequestChange::headSha)
-          .thenComparing(state -> state.origin().eventId())
-          .thenComparing(PullRequestChange::action);
+  /** Sorts by number. */
+  static final Comparator<PullRequestHistory> BY_NUMBER =
+      Comparator.comparingLong((PullRequestHistory request) -> request.latest().number())
+          .thenComparingLong(request -> request.latest().id());
+
+  /** Sorts merged pull requests in the order of their merges. */
+  public static final Comparator<PullRequestHistory> BY_MERGE =
+      Comparator.comparing(PullRequestHistory::end).thenComparing(BY_NUMBER);
 
   /** Returns whether its branch is in another repository. */
   public boolean isFromFork() {
@@ -63,45 +57,5 @@ public record PullRequestHistory(
 
   PullRequestHistory withSha(String mergeCommit, boolean isGuessed) {
     return new PullRequestHistory(latest, states, mergedAt, mergeCommit, isGuessed);
-  }
-
-  /** Returns the pull requests of a repository by number. */
-  static List<PullRequestHistory> allOf(RepositoryObjects objects, PushLog log) {
-    Map<Long, List<PullRequestChange>> states =
-        objects
-            .all(PullRequestChange.class)
-            .sorted(STATE_ORDER)
-            .collect(Collectors.groupingBy(PullRequestChange::number));
-    Map<List<String>, Commit> landed = landedByBots(log);
-    List<PullRequestHistory> requests = new ArrayList<>();
-    for (PullRequest request : objects.all(PullRequest.class).toList()) {
-      List<PullRequestChange> ownStates =
-          List.copyOf(states.getOrDefault(request.number(), List.of()));
-      Commit commit = landed.get(List.of(request.baseRef(), Long.toString(request.number())));
-      requests.add(
-          commit != null && request.state().equals("closed")
-              ? new PullRequestHistory(request, ownStates, commit.pushedAt(), commit.sha(), false)
-              : new PullRequestHistory(
-                  request, ownStates, request.mergedAt(), request.mergeCommitSha(), false));
-    }
-    requests.sort(
-        Comparator.comparingLong((PullRequestHistory request) -> request.latest().number())
-            .thenComparingLong(request -> request.latest().id()));
-    return requests;
-  }
-
-  /** Returns the first commit that a bot pushed, by branch and the number that ends its subject. */
-  private static Map<List<String>, Commit> landedByBots(PushLog log) {
-    Map<List<String>, Commit> landed = new HashMap<>();
-    for (BranchPush push : log.pushes()) {
-      for (Commit commit : push.commits()) {
-        List<String> numbers = commit.mentions().pullRequestNumbers();
-        String number = numbers.isEmpty() ? "" : numbers.get(numbers.size() - 1);
-        if (push.byBot() && commit.subject().strip().endsWith("(#" + number + ")")) {
-          landed.putIfAbsent(List.of(push.branch(), number), commit);
-        }
-      }
-    }
-    return landed;
   }
 }

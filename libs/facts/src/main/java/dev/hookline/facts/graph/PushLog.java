@@ -1,61 +1,49 @@
 package dev.hookline.facts.graph;
 
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
 import dev.hookline.model.Push;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The pushes to a repository's branches, in the order in which they happened. */
+/** The reported pushes to a repository's branches, and its commits. */
 public final class PushLog {
-  private record Key(String branch, Instant at, String after) {}
-
   private static final Comparator<Commit> IMPORT_ORDER =
       Comparator.comparing(Commit::pushedAt)
           .thenComparingLong(Commit::position)
-          .thenComparing(Commit::sha)
           .thenComparing(commit -> commit.origin().eventId());
 
-  private final List<BranchPush> pushes = new ArrayList<>();
-  private final Map<String, Commit> commits = new LinkedHashMap<>();
-  private final Map<String, Commit> imported = new LinkedHashMap<>();
-  private final SortedMap<String, List<BranchPush>> branches = new TreeMap<>();
+  private final CloneObjects git;
+  private final Relation<BranchPush> pushes;
+  private final Index<String, BranchPush> byCommit;
+  private final Index<String, BranchPush> byTip;
+  private final Supplier<List<BranchPush>> toDefaultBranch;
+  private final Index<String, Commit> withParents;
+  private final Relation<Commit> imported;
 
   PushLog(RepositoryObjects objects, CloneObjects git, Predicate<Push> isByBot) {
-    for (BranchPush listed : inOrder(reportedPushes(objects, isByBot))) {
-      List<Commit> firstSeen = new ArrayList<>();
-      for (Commit commit : listed.commits()) {
-        if (commits.putIfAbsent(commit.sha(), commit) == null) {
-          firstSeen.add(commit);
-        }
-      }
-      BranchPush push = listed.withFirstSeen(List.copyOf(firstSeen));
-      pushes.add(push);
-      branches.computeIfAbsent(push.branch(), branch -> new ArrayList<>(1)).add(push);
-    }
+    this.git = git;
+    pushes = ReportedPushes.of(objects, isByBot);
+    byCommit =
+        pushes.indexEach(
+            (push, index) -> push.commits().forEach(commit -> index.accept(commit.sha(), push)),
+            BranchPush.ORDER);
+    byTip = pushes.indexAll(push -> List.of(push.before(), push.after()), BranchPush.ORDER);
+    toDefaultBranch = pushes.filter(BranchPush::onDefaultBranch).sorted(BranchPush.ORDER);
     // The worker sends real parents without a push.
-    objects
-        .all(Commit.class)
-        .filter(commit -> !commit.parents().isEmpty())
-        .sorted(IMPORT_ORDER)
-        .forEach(commit -> imported.putIfAbsent(commit.sha(), commit));
-    for (Commit commit : git.commits().values()) {
-      commits.putIfAbsent(commit.sha(), commit);
-      imported.put(commit.sha(), commit);
-    }
+    Relation<Commit> candidates =
+        objects.relation(Commit.class).filter(commit -> !commit.parents().isEmpty());
+    withParents = candidates.index(Commit::sha, IMPORT_ORDER);
+    imported =
+        candidates
+            .derive(commit -> commit.equals(imported(commit.sha())) ? List.of(commit) : List.of())
+            .plus(Relation.of(objects.flow(), git.commits().values()));
   }
 
   /**
@@ -63,154 +51,67 @@ public final class PushLog {
    * is none. Other events can be about a distant past, such as a new label on an old pull request.
    */
   public Instant firstPushAt() {
-    return pushes.stream()
-        .filter(BranchPush::onDefaultBranch)
-        .map(BranchPush::at)
-        .findFirst()
-        .orElse(Instant.MAX);
+    List<BranchPush> all = toDefaultBranch.get();
+    return all.isEmpty() ? Instant.MAX : all.get(0).at();
   }
 
-  /** Returns the reported pushes, oldest first. */
-  public List<BranchPush> pushes() {
+  /** Returns the reported pushes. */
+  public Relation<BranchPush> pushes() {
     return pushes;
   }
 
-  /**
-   * Returns the commits by hash. Each pushed commit is taken from the first push that lists it. The
-   * clone's other commits follow.
-   */
-  public Map<String, Commit> commits() {
+  /** Returns the pushes that list a commit, oldest first. */
+  public List<BranchPush> listing(String sha) {
+    return byCommit.get(sha);
+  }
+
+  /** Returns a commit as the first push lists it, or else as the clone has it, or null. */
+  public @Nullable Commit commit(String sha) {
+    BranchPush first = byCommit.first(sha);
+    return first == null ? git.commits().get(sha) : first.commits().get(first.positionOf(sha));
+  }
+
+  /** Returns whether a push is the first push that lists a commit. */
+  public boolean isFirstSeen(Commit commit, BranchPush push) {
+    return push.equals(byCommit.first(commit.sha()));
+  }
+
+  /** Returns the commits of a push that no earlier push lists. */
+  public List<Commit> firstSeen(BranchPush push) {
+    List<Commit> commits = new ArrayList<>(push.commits());
+    commits.removeIf(commit -> !isFirstSeen(commit, push));
     return commits;
   }
 
-  /** Returns the pushes to a branch, oldest first. A merge stands for its lost push. */
-  public List<BranchPush> to(String branch) {
-    return branches.getOrDefault(branch, List.of());
-  }
-
-  /** Returns the commit of a branch at a time; empty if it is unknown. */
-  public String tip(String branch, Instant at) {
-    List<BranchPush> toBranch = to(branch);
-    int count = Timeline.countUntil(toBranch, BranchPush::at, at);
-    return count == 0 ? "" : toBranch.get(count - 1).after();
-  }
-
-  /** Returns whether the branch's next push after a time does not start at its known commit. */
-  public boolean hasGap(String branch, Instant at) {
-    List<BranchPush> toBranch = to(branch);
-    int next = Timeline.countUntil(toBranch, BranchPush::at, at);
-    return next < toBranch.size() && !toBranch.get(next).before().equals(tip(branch, at));
-  }
-
-  /** Returns the commits whose real parents and author dates are known, by hash. */
-  public Map<String, Commit> imported() {
+  /** Returns the commits whose real parents and author dates are known. */
+  public Relation<Commit> imported() {
     return imported;
   }
 
+  private @Nullable Commit imported(String sha) {
+    Commit commit = git.commits().get(sha);
+    return commit != null ? commit : withParents.first(sha);
+  }
+
   boolean hasParents(String sha) {
-    return imported.containsKey(sha);
+    return imported(sha) != null;
   }
 
   /** Returns the real parents of a commit; empty if it is a root or they are unknown. */
   List<String> parents(String sha) {
-    Commit commit = imported.get(sha);
+    Commit commit = imported(sha);
     return commit == null ? List.of() : commit.parents();
   }
 
-  /** Returns the pushes to each branch, oldest first. No list is empty. */
-  Collection<List<BranchPush>> branches() {
-    return branches.values();
+  /** Returns the pushes that start or end at a commit, oldest first. */
+  List<BranchPush> fromOrTo(String sha) {
+    return byTip.get(sha);
   }
 
-  /** Adds a push for each merge whose own push was not reported. */
-  void addMissingPushes(List<PullRequestHistory> merged) {
-    Map<String, Set<String>> reportedByBase = new HashMap<>();
-    for (PullRequestHistory request : merged) {
-      String base = request.latest().baseRef();
-      Set<String> reported = reportedByBase.computeIfAbsent(base, this::hashesPushedTo);
-      if (!request.sha().isEmpty() && !reported.contains(request.sha())) {
-        branches
-            .computeIfAbsent(base, branch -> new ArrayList<>())
-            .add(BranchPush.ofMerge(base, request.end(), request.sha()));
-      }
-    }
-    branches.values().forEach(toBranch -> toBranch.sort(Comparator.comparing(BranchPush::at)));
-  }
-
-  private Set<String> hashesPushedTo(String branch) {
-    Set<String> hashes = new HashSet<>();
-    for (BranchPush push : to(branch)) {
-      hashes.add(push.after());
-      push.commits().forEach(commit -> hashes.add(commit.sha()));
-    }
-    return hashes;
-  }
-
-  private static Map<Key, BranchPush> reportedPushes(
-      RepositoryObjects objects, Predicate<Push> isByBot) {
-    Map<String, List<Commit>> byEvent =
-        objects
-            .all(Commit.class)
-            .collect(Collectors.groupingBy(commit -> commit.origin().eventId()));
-    Map<Key, BranchPush> found = new LinkedHashMap<>();
-    List<Push> toBranches =
-        objects
-            .all(Push.class)
-            .filter(push -> !push.isTag() && !push.deleted())
-            .sorted(
-                Comparator.comparing(Push::pushedAt).thenComparing(push -> push.origin().eventId()))
-            .toList();
-    for (Push push : toBranches) {
-      List<Commit> listed =
-          new ArrayList<>(byEvent.getOrDefault(push.origin().eventId(), List.of()));
-      listed.removeIf(commit -> commit.sha().equals(push.beforeSha()));
-      listed.sort(Comparator.comparingLong(Commit::position).thenComparing(Commit::sha));
-      String after =
-          push.afterSha().isEmpty() && !listed.isEmpty()
-              ? listed.get(listed.size() - 1).sha()
-              : push.afterSha();
-      if (!after.isEmpty()) {
-        found.putIfAbsent(
-            new Key(push.ref(), push.pushedAt(), after),
-            new BranchPush(
-                push.ref(),
-                push.pushedAt(),
-                push.beforeSha(),
-                after,
-                push.created(),
-                push.forced(),
-                push.onDefaultBranch(),
-                isByBot.test(push),
-                List.copyOf(listed),
-                List.of()));
-      }
-    }
-    return found;
-  }
-
-  /** Sorts by time. Pushes with the same time follow the chain from before to after. */
-  private static List<BranchPush> inOrder(Map<Key, BranchPush> pushes) {
-    Map<Key, Integer> depths = new HashMap<>();
-    for (Key last : pushes.keySet()) {
-      Deque<Key> chain = new ArrayDeque<>();
-      Key key = last;
-      while (pushes.containsKey(key) && depths.putIfAbsent(key, 0) == null) {
-        chain.push(key);
-        key = new Key(key.branch(), key.at(), pushes.get(key).before());
-      }
-      int depth = depths.getOrDefault(key, -1);
-      for (Key next : chain) {
-        depths.put(next, ++depth);
-      }
-    }
-    return pushes.keySet().stream()
-        .sorted(
-            Comparator.comparing(Key::at)
-                .thenComparing(depths::get)
-                .thenComparing(key -> pushes.get(key).commits().stream().noneMatch(Commit::isNew))
-                .thenComparing(Key::branch)
-                .thenComparing(Key::after))
-        .map(pushes::get)
-        .toList();
+  /** Returns whether a push to a branch lists a commit, or ends at it. */
+  boolean wasPushedTo(String branch, String sha) {
+    Predicate<BranchPush> isToBranch = push -> push.branch().equals(branch);
+    return listing(sha).stream().anyMatch(isToBranch)
+        || fromOrTo(sha).stream().anyMatch(isToBranch.and(push -> push.after().equals(sha)));
   }
 }

@@ -1,71 +1,116 @@
 package dev.hookline.facts.graph;
 
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
+import java.util.BitSet;
 
 /**
  * Numbers commits so that no commit contains a commit with a higher rank. The commits of a cycle
  * share a rank. This is Tarjan's algorithm for strongly connected components, without recursion.
  */
 final class Ranks {
-  private final int[] entered;
-  private final int[] lowest;
-  private final int[] nextEdge;
-  private final Deque<CommitGraph.Node> path = new ArrayDeque<>();
-  private final Deque<CommitGraph.Node> unranked = new ArrayDeque<>();
-  private int steps;
-  private int rank;
+  private final IntLists edges;
 
-  private Ranks(int size) {
-    entered = new int[size];
-    lowest = new int[size];
-    nextEdge = new int[size];
-  }
+  /** The commits, lowest rank first. A rank is the position at which its commits end. */
+  private final int[] ranked;
 
-  static void assign(Collection<CommitGraph.Node> nodes) {
-    Ranks ranks = new Ranks(nodes.size());
-    for (CommitGraph.Node node : nodes) {
-      if (node.rank == 0) {
-        ranks.search(node);
+  private final int[] ranks;
+  private int rankedCount;
+
+  Ranks(IntLists edges, int commits) {
+    this.edges = edges;
+    this.ranked = new int[commits];
+    this.ranks = new int[commits];
+    Search search = new Search(commits);
+    for (int commit = 0; commit < commits; commit++) {
+      if (ranks[commit] == 0) {
+        search.startAt(commit);
       }
     }
   }
 
-  private void search(CommitGraph.Node root) {
-    enter(root);
-    while (!path.isEmpty()) {
-      CommitGraph.Node node = path.element();
-      if (nextEdge[node.index] == node.edges.size()) {
-        leave(node);
-        continue;
+  int of(int commit) {
+    return ranks[commit];
+  }
+
+  /** Returns some commits, and at least all commits that contain one of them. */
+  BitSet withDescendants(BitSet commits) {
+    BitSet foundRanks = new BitSet();
+    for (int commit : ranked) {
+      boolean isFound = commits.get(commit);
+      for (int edge = edges.first(commit); edge != IntLists.END; edge = edges.next(edge)) {
+        isFound |= foundRanks.get(ranks[Edge.targetOf(edges.value(edge))]);
       }
-      CommitGraph.Node next = node.edges.get(nextEdge[node.index]++).target();
-      if (entered[next.index] == 0) {
-        enter(next);
-      } else if (next.rank == 0) {
-        lowest[node.index] = Math.min(lowest[node.index], entered[next.index]);
+      if (isFound) {
+        foundRanks.set(ranks[commit]);
       }
     }
-  }
-
-  private void enter(CommitGraph.Node node) {
-    entered[node.index] = ++steps;
-    lowest[node.index] = steps;
-    path.push(node);
-    unranked.push(node);
-  }
-
-  private void leave(CommitGraph.Node node) {
-    path.pop();
-    if (lowest[node.index] == entered[node.index]) {
-      rank++;
-      while (node.rank == 0) {
-        unranked.pop().rank = rank;
+    BitSet found = (BitSet) commits.clone();
+    for (int commit : ranked) {
+      if (foundRanks.get(ranks[commit])) {
+        found.set(commit);
       }
-    } else {
-      int parent = path.element().index;
-      lowest[parent] = Math.min(lowest[parent], lowest[node.index]);
+    }
+    return found;
+  }
+
+  private final class Search {
+    private final int[] entered;
+    private final int[] lowest;
+    private final int[] nextEdge;
+    private final int[] path;
+    private final int[] unranked;
+    private int pathLength;
+    private int unrankedCount;
+    private int steps;
+
+    Search(int commits) {
+      entered = new int[commits];
+      lowest = new int[commits];
+      nextEdge = new int[commits];
+      path = new int[commits];
+      unranked = new int[commits];
+    }
+
+    void startAt(int root) {
+      enter(root);
+      while (pathLength > 0) {
+        int commit = path[pathLength - 1];
+        int edge = nextEdge[commit];
+        if (edge == IntLists.END) {
+          leave(commit);
+          continue;
+        }
+        nextEdge[commit] = edges.next(edge);
+        int target = Edge.targetOf(edges.value(edge));
+        if (entered[target] == 0) {
+          enter(target);
+        } else if (ranks[target] == 0) {
+          lowest[commit] = Math.min(lowest[commit], entered[target]);
+        }
+      }
+    }
+
+    private void enter(int commit) {
+      entered[commit] = ++steps;
+      lowest[commit] = steps;
+      nextEdge[commit] = edges.first(commit);
+      path[pathLength++] = commit;
+      unranked[unrankedCount++] = commit;
+    }
+
+    private void leave(int commit) {
+      pathLength--;
+      if (lowest[commit] != entered[commit]) {
+        int parent = path[pathLength - 1];
+        lowest[parent] = Math.min(lowest[parent], lowest[commit]);
+        return;
+      }
+      int start = rankedCount;
+      do {
+        ranked[rankedCount++] = unranked[--unrankedCount];
+      } while (ranked[rankedCount - 1] != commit);
+      for (int i = start; i < rankedCount; i++) {
+        ranks[ranked[i]] = rankedCount;
+      }
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.hookline.facts.graph;
 
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
 import java.time.Duration;
 import java.time.Instant;
@@ -7,13 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,44 +38,81 @@ final class RebasedMerges {
   /** The maximum number of pushes to a merge request's branch that are searched for its commits. */
   private static final int MAX_PUSHES = 20;
 
-  private record Key(String branch, String author, String subject) {}
+  private record Key(String author, String subject) {}
 
-  private record Merge(String base, String sha) {}
+  /** What all searches of a repository read. */
+  private record Indexes(
+      PushLog log,
+      Index<String, BranchPush> pushesByBranch,
+      Index<String, PullRequestHistory> byMergeCommit,
+      Index<String, PullRequestHistory> fastForwardsByBase) {}
 
+  private final Indexes indexes;
   private final PushLog log;
-  private final Map<String, Set<String>> commitsByBase = new HashMap<>();
   private final Map<Key, NavigableMap<Instant, Commit>> unclaimed = new HashMap<>();
-  private final Map<String, NavigableMap<Instant, String>> unclaimedPushes = new HashMap<>();
-  private final Set<Merge> namedMerges = new HashSet<>();
 
-  private RebasedMerges(PushLog log) {
-    this.log = log;
+  /** The last commit of each push to the base that no merge explains, by time. */
+  private final NavigableMap<Instant, String> unclaimedPushes = new TreeMap<>();
+
+  private RebasedMerges(Indexes indexes) {
+    this.indexes = indexes;
+    this.log = indexes.log();
+  }
+
+  /** Returns the pull requests, and gives each rebased merge request its real merge commit. */
+  static Relation<PullRequestHistory> resolve(Relation<PullRequestHistory> requests, PushLog log) {
+    Relation<PullRequestHistory> fastForwards = requests.filter(RebasedMerges::isFastForward);
+    Indexes indexes =
+        new Indexes(
+            log,
+            log.pushes().index(BranchPush::branch, BranchPush.ORDER),
+            requests.indexAll(request -> List.of(request.sha()), PullRequestHistory.BY_NUMBER),
+            fastForwards.index(request -> request.latest().baseRef(), PullRequestHistory.BY_MERGE));
+    return requests
+        .filter(request -> !isFastForward(request))
+        .plus(fastForwards.derive(request -> new RebasedMerges(indexes).resolveFrom(request)));
   }
 
   /**
-   * Returns the pull requests in the same order, and gives each rebased merge request its real
-   * merge commit.
+   * Merges into one branch compete for the same copies until there is a pause. The first merge
+   * after a pause stands for all merges up to the next pause.
    */
-  static List<PullRequestHistory> resolve(List<PullRequestHistory> requests, PushLog log) {
-    RebasedMerges merges = new RebasedMerges(log);
-    for (PullRequestHistory request : requests) {
-      merges.namedMerges.add(new Merge(request.latest().baseRef(), request.sha()));
+  private List<PullRequestHistory> resolveFrom(PullRequestHistory first) {
+    String base = first.latest().baseRef();
+    List<PullRequestHistory> merges = indexes.fastForwardsByBase().get(base);
+    int start = indexes.fastForwardsByBase().before(base, first).size();
+    if (start > 0 && !hasPause(merges, start)) {
+      return List.of();
     }
-    List<PullRequestHistory> matched = requests.stream().map(merges::matchCommits).toList();
-    return matched.stream().map(merges::guessPush).toList();
+    int end = start + 1;
+    while (end < merges.size() && !hasPause(merges, end)) {
+      end++;
+    }
+    List<PullRequestHistory> rivals = new ArrayList<>(merges.subList(start, end));
+    if (rivals.stream().anyMatch(this::isRebased)) {
+      readBase(base, first.end().minus(MAX_DELAY), merges.get(end - 1).end().plus(MAX_DELAY));
+      rivals.sort(PullRequestHistory.BY_NUMBER);
+      rivals.replaceAll(this::matchCommits);
+      rivals.replaceAll(this::guessPush);
+    }
+    return rivals;
+  }
+
+  private static boolean hasPause(List<PullRequestHistory> merges, int next) {
+    Instant reach = merges.get(next - 1).end().plus(MAX_DELAY.multipliedBy(2));
+    return reach.isBefore(merges.get(next).end());
   }
 
   private PullRequestHistory matchCommits(PullRequestHistory request) {
     if (!isRebased(request)) {
       return request;
     }
-    String base = request.latest().baseRef();
     // A rebase drops merge commits and empty commits, so the head itself may have no copy.
     for (Commit original : newestCommits(request)) {
-      Key key = new Key(base, original.author(), original.subject());
+      Key key = new Key(original.author(), original.subject());
       Optional<Commit> copy = claimNearest(unclaimed.get(key), request.end(), MAX_DELAY);
       if (copy.isPresent()) {
-        pushesTo(base).remove(copy.get().pushedAt(), copy.get().sha());
+        unclaimedPushes.remove(copy.get().pushedAt(), copy.get().sha());
         return request.withSha(copy.get().sha(), /* isGuessed= */ false);
       }
     }
@@ -83,61 +120,56 @@ final class RebasedMerges {
   }
 
   private PullRequestHistory guessPush(PullRequestHistory request) {
-    if (!isRebased(request) || log.commits().containsKey(request.sha())) {
+    if (!isRebased(request) || log.commit(request.sha()) != null) {
       return request;
     }
-    return claimNearest(pushesTo(request.latest().baseRef()), request.end(), MAX_GUESSED_DELAY)
+    return claimNearest(unclaimedPushes, request.end(), MAX_GUESSED_DELAY)
         .map(after -> request.withSha(after, /* isGuessed= */ true))
         .orElse(request);
   }
 
+  private static boolean isFastForward(PullRequestHistory request) {
+    String head = request.latest().headSha();
+    return request.mergedAt() != null && !head.isEmpty() && request.sha().equals(head);
+  }
+
   /** Returns whether it was merged by fast-forward, but its head never reached its base. */
   private boolean isRebased(PullRequestHistory request) {
-    String head = request.latest().headSha();
-    return request.mergedAt() != null
-        && !head.isEmpty()
-        && request.sha().equals(head)
-        && !commitsByBase
-            .computeIfAbsent(request.latest().baseRef(), this::readBase)
-            .contains(head);
+    return isFastForward(request)
+        && Stream.concat(log.listing(request.sha()).stream(), log.fromOrTo(request.sha()).stream())
+            .noneMatch(push -> push.branch().equals(request.latest().baseRef()));
   }
 
-  /** Returns the last commit of each push to a branch that no merge explains, by time. */
-  private NavigableMap<Instant, String> pushesTo(String branch) {
-    return unclaimedPushes.computeIfAbsent(branch, unused -> new TreeMap<>());
-  }
-
-  /** Indexes the commits of a branch that may be copies, and returns all its commits. */
-  private Set<String> readBase(String branch) {
-    Set<String> hashes = new HashSet<>();
-    for (BranchPush push : log.to(branch)) {
-      hashes.add(push.before());
-      hashes.add(push.after());
-      boolean isUnclaimed = !namedMerges.contains(new Merge(branch, push.after()));
-      if (isUnclaimed && !push.firstSeen().isEmpty()) {
-        pushesTo(branch).put(push.at(), push.after());
+  /** Indexes the commits of a branch that may be copies. */
+  private void readBase(String branch, Instant from, Instant until) {
+    List<BranchPush> pushes = indexes.pushesByBranch().get(branch);
+    int start = Timeline.countBefore(pushes, BranchPush::at, from);
+    for (BranchPush push :
+        pushes.subList(start, Timeline.countUntil(pushes, BranchPush::at, until))) {
+      if (indexes.byMergeCommit().get(push.after()).stream()
+          .anyMatch(request -> request.latest().baseRef().equals(branch))) {
+        continue;
+      }
+      if (!log.firstSeen(push).isEmpty()) {
+        unclaimedPushes.put(push.at(), push.after());
       }
       for (Commit commit : push.commits()) {
-        hashes.add(commit.sha());
-        if (isUnclaimed) {
-          Key key = new Key(branch, commit.author(), commit.subject());
-          unclaimed.computeIfAbsent(key, unused -> new TreeMap<>()).put(push.at(), commit);
-        }
+        Key key = new Key(commit.author(), commit.subject());
+        unclaimed.computeIfAbsent(key, unused -> new TreeMap<>()).put(push.at(), commit);
       }
     }
-    return hashes;
   }
 
   /** Returns the commits that were pushed to a merge request's branch, newest first. */
   private List<Commit> newestCommits(PullRequestHistory request) {
-    Commit head = log.commits().get(request.latest().headSha());
-    List<BranchPush> pushes = log.to(request.branch());
+    Commit head = log.commit(request.latest().headSha());
+    List<BranchPush> pushes = indexes.pushesByBranch().get(request.branch());
     int end =
         Timeline.countUntil(pushes, BranchPush::at, head == null ? request.end() : head.pushedAt());
     // In a stack, the head may have been pushed to the upper branch first.
     List<Commit> commits = new ArrayList<>(Stream.ofNullable(head).toList());
     for (int i = end - 1; i >= Math.max(0, end - MAX_PUSHES); i--) {
-      List<Commit> pushed = new ArrayList<>(pushes.get(i).firstSeen());
+      List<Commit> pushed = log.firstSeen(pushes.get(i));
       Collections.reverse(pushed);
       commits.addAll(pushed);
       if (pushes.get(i).created()) {

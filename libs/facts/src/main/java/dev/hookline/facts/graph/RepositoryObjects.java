@@ -1,9 +1,9 @@
 package dev.hookline.facts.graph;
 
-import dev.hookline.model.Commit;
+import dev.hookline.facts.incremental.Dataflow;
+import dev.hookline.facts.incremental.Input;
+import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.PullRequest;
-import dev.hookline.model.PullRequestChange;
 import dev.hookline.model.Push;
 import dev.hookline.model.Repository;
 import java.util.ArrayList;
@@ -11,18 +11,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The objects of one repository, by type. */
 public final class RepositoryObjects {
-  /** The provider's types that {@link History} is derived from. */
-  private static final List<Class<?>> HISTORY_TYPES =
-      List.of(Push.class, Commit.class, PullRequest.class, PullRequestChange.class);
-
   private final String source;
   private final long id;
-  private final Map<Class<?>, List<ModelObject>> byType = new HashMap<>();
+  private final Map<Class<?>, Input<?>> byType = new HashMap<>();
+  private final Dataflow flow = new Dataflow();
   private final List<ModelObject> fromGit = new ArrayList<>();
   private String name = "";
   private String defaultBranch = "";
@@ -42,35 +38,36 @@ public final class RepositoryObjects {
       fromGit.add(object);
       return;
     }
-    byType.computeIfAbsent(object.getClass(), type -> new ArrayList<>()).add(object);
+    input(object.getClass()).add(object);
   }
 
-  /** Returns whether all that {@link History} is derived from is equal, and in the same order. */
-  public boolean hasSameHistoryAs(RepositoryObjects other) {
-    return source.equals(other.source)
-        && id == other.id
-        && name.equals(other.name)
-        && defaultBranch.equals(other.defaultBranch)
-        && fromGit.equals(other.fromGit)
-        && HISTORY_TYPES.stream()
-            .allMatch(type -> Objects.equals(byType.get(type), other.byType.get(type)));
-  }
-
-  /**
-   * Takes over the newer objects of a repository with {@link #hasSameHistoryAs the same history}.
-   */
-  public void replaceWith(RepositoryObjects newer) {
-    byType.clear();
-    byType.putAll(newer.byType);
+  /** Removes an instance that was added, and that is from the provider. */
+  public void remove(ModelObject object) {
+    input(object.getClass()).remove(object);
   }
 
   CloneObjects readClone() {
     return new CloneObjects(fromGit);
   }
 
-  /** Returns the provider's objects of a type, in no particular order. */
+  /** Returns the provider's objects of a type, in no particular order. No lookup is recorded. */
   public <T extends ModelObject> Stream<T> all(Class<T> type) {
-    return byType.getOrDefault(type, List.of()).stream().map(type::cast);
+    return this.<T>input(type).items().stream();
+  }
+
+  /** Returns the provider's objects of a type, for rules that follow their changes. */
+  public <T extends ModelObject> Relation<T> relation(Class<T> type) {
+    return this.<T>input(type).relation(flow);
+  }
+
+  /** Returns the dataflow of all that is derived from these objects. */
+  public Dataflow flow() {
+    return flow;
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T extends ModelObject> Input<T> input(Class<?> type) {
+    return (Input<T>) byType.computeIfAbsent(type, unused -> new Input<>());
   }
 
   /** Returns the provider, such as github. */

@@ -29,7 +29,8 @@ public final class Timeline {
     return first.isAfter(second) ? first : second;
   }
 
-  private static <T> int firstMatch(List<T> items, Predicate<T> isLate) {
+  /** Returns the index of the first item that meets a condition which all later items meet. */
+  public static <T> int firstMatch(List<T> items, Predicate<T> isLate) {
     int low = 0;
     int high = items.size();
     while (low < high) {

@@ -2,7 +2,7 @@ package dev.hookline.facts.people;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.CatalogDefaults;
-import dev.hookline.facts.lookup.NameIndex;
+import dev.hookline.facts.incremental.NameIndex;
 import dev.hookline.model.Account;
 import dev.hookline.model.TeamChange;
 import java.time.Instant;

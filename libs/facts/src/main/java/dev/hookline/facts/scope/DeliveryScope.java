@@ -1,20 +1,17 @@
 package dev.hookline.facts.scope;
 
-import dev.hookline.facts.DeliveryFacts;
-import dev.hookline.facts.DeliveryMemo;
+import dev.hookline.facts.DeliveryComputation;
 import dev.hookline.facts.ScopeObjects;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.lookup.Lookups;
+import dev.hookline.facts.incremental.Lookups;
 import dev.hookline.facts.people.People;
-import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.FactSink;
 import dev.hookline.model.ModelObject;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of what the {@link ScopeRouter} knows about one scope. */
@@ -27,6 +24,7 @@ public final class DeliveryScope {
   private final Set<RepositoryKey> repositories;
   private final List<ModelObject> routed;
   private volatile @Nullable Lookups lookups;
+  private @Nullable DeliveryComputation computation;
 
   DeliveryScope(
       String org, String name, People people, Set<RepositoryKey> repositories, Routes routes) {
@@ -53,22 +51,36 @@ public final class DeliveryScope {
    * Computes the scope's facts, without the router's lock. Call {@link ScopeRouter#recordLookups}
    * afterwards.
    *
-   * @param objectsOfRepositories the objects of {@link #repositories}, without their issues
+   * @param objects the objects of {@link #repositories}, without their issues
    */
-  public void compute(
-      Collection<ModelObject> objectsOfRepositories, DeliveryMemo memo, Consumer<Fact> rows) {
-    List<ModelObject> objects = new ArrayList<>(objectsOfRepositories);
-    objects.addAll(routed);
-    List<String> keys = repositories.stream().map(RepositoryKey::text).toList();
+  public void compute(Collection<ModelObject> objects, FactSink sink) {
     lookups =
-        Lookups.madeBy(
-            () -> {
-              ScopeObjects input = new ScopeObjects(catalog, directory, keys, objects);
-              DeliveryFacts.compute(org, catalog, people, input, memo, rows);
-            });
+        Lookups.ofNames(
+            () -> computation = new DeliveryComputation(org, people, input(), objects, sink));
+  }
+
+  /**
+   * Takes over the computation of an earlier snapshot, and updates it as {@link
+   * DeliveryComputation#update} does. Call {@link ScopeRouter#recordLookups} afterwards.
+   *
+   * @return false if {@link #compute} is needed
+   */
+  public boolean update(DeliveryScope earlier, List<ModelObject> removed, List<ModelObject> added) {
+    DeliveryComputation taken = Objects.requireNonNull(earlier.computation);
+    earlier.computation = null;
+    lookups =
+        Lookups.ofNames(
+                () -> computation = taken.update(people, input(), removed, added) ? taken : null)
+            .plus(earlier.lookups());
+    return computation != null;
   }
 
   Lookups lookups() {
     return Objects.requireNonNull(lookups, "the scope has not been computed");
+  }
+
+  private ScopeObjects input() {
+    List<String> keys = repositories.stream().map(RepositoryKey::text).toList();
+    return new ScopeObjects(catalog, directory, keys, routed);
   }
 }

@@ -1,10 +1,10 @@
 package dev.hookline.facts.scope;
 
+import dev.hookline.facts.Names;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.lookup.Lookups;
-import dev.hookline.facts.lookup.NameIndex;
+import dev.hookline.facts.incremental.Lookups;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.people.PeopleFacts;
 import dev.hookline.facts.row.Fact;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,14 +233,7 @@ public final class ScopeRouter {
   }
 
   private Lookups changedSince(People previousPeople, ServiceDirectory previousDirectory) {
-    return Lookups.changedBetween(
-        indexes(previousPeople, previousDirectory), indexes(people, routes.directory()));
-  }
-
-  private static List<NameIndex<?>> indexes(People people, ServiceDirectory directory) {
-    return Stream.of(people.indexes(), directory.indexes(), directory.repositoryNames().indexes())
-        .flatMap(List::stream)
-        .toList();
+    return new Names(previousPeople, previousDirectory).update(people, routes.directory());
   }
 
   /** Returns whether there was anything to remove or add. */

@@ -1,4 +1,4 @@
-package dev.hookline.facts.lookup;
+package dev.hookline.facts.incremental;
 
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ public final class NameIndex<V> {
 
   /** Returns the value of a name, or null. */
   public @Nullable V get(String name) {
-    Lookups.note(hash(name));
+    Lookups.noteName(hash(name));
     return values.get(name);
   }
 

@@ -1,0 +1,50 @@
+package dev.hookline.facts;
+
+import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.incremental.Lookups;
+import dev.hookline.facts.incremental.NameIndex;
+import dev.hookline.facts.issue.IssueLinks;
+import dev.hookline.facts.people.People;
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The people and repositories of an organisation, as of the current update. The rules of a scope
+ * outlive an update, so they reach both through this class.
+ */
+public final class Names {
+  private People people;
+  private ServiceDirectory directory;
+
+  /** Takes the current versions. */
+  public Names(People people, ServiceDirectory directory) {
+    this.people = people;
+    this.directory = directory;
+  }
+
+  /** Takes newer versions, and returns the names whose answers have changed. */
+  public Lookups update(People newPeople, ServiceDirectory newDirectory) {
+    List<NameIndex<?>> earlier = indexes();
+    people = newPeople;
+    directory = newDirectory;
+    return Lookups.changedBetween(earlier, indexes());
+  }
+
+  People people() {
+    return people;
+  }
+
+  /** Returns the sorted keys of the issues that a pull request or a direct commit is for. */
+  List<String> issuesOf(String repository, @Nullable PullRequest request, List<Commit> commits) {
+    return new IssueLinks(directory).of(repository, request, commits);
+  }
+
+  private List<NameIndex<?>> indexes() {
+    return Stream.of(people.indexes(), directory.indexes(), directory.repositoryNames().indexes())
+        .flatMap(List::stream)
+        .toList();
+  }
+}

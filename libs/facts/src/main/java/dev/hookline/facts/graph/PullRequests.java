@@ -1,0 +1,131 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.facts.incremental.Index;
+import dev.hookline.facts.incremental.Relation;
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pull requests of a repository. Each list of merged pull requests is in the order of merges.
+ */
+public final class PullRequests {
+  static final Comparator<PullRequestChange> STATE_ORDER =
+      Comparator.comparing(PullRequestChange::at)
+          .thenComparingLong(PullRequestChange::number)
+          .thenComparing(state -> !state.action().equals("opened"))
+          .thenComparing(state -> state.state().equals("merged"))
+          .thenComparing(state -> !state.state().equals("open"))
+          .thenComparing(PullRequestChange::draft)
+          .thenComparing(PullRequestChange::headSha)
+          .thenComparing(state -> state.origin().eventId())
+          .thenComparing(PullRequestChange::action);
+
+  private final Index<Long, PullRequestChange> states;
+  private final Index<String, BranchPush> landingPushes;
+  private final Relation<PullRequestHistory> all;
+  private final Supplier<List<PullRequestHistory>> byNumber;
+  private final Index<String, PullRequestHistory> byCommit;
+  private final Index<String, PullRequestHistory> mergedByBase;
+  private final Index<String, PullRequestHistory> mergedByCommit;
+
+  PullRequests(RepositoryObjects objects, PushLog log) {
+    states =
+        objects.relation(PullRequestChange.class).index(PullRequestChange::number, STATE_ORDER);
+    landingPushes =
+        log.pushes()
+            .filter(BranchPush::byBot)
+            .indexAll(
+                push -> push.commits().stream().map(PullRequests::numberOf).toList(),
+                BranchPush.ORDER);
+    all =
+        RebasedMerges.resolve(
+            objects.relation(PullRequest.class).derive(request -> List.of(historyOf(request))),
+            log);
+    byNumber = all.sorted(PullRequestHistory.BY_NUMBER);
+    byCommit = all.indexAll(PullRequests::commitsOf, PullRequestHistory.BY_NUMBER);
+    mergedByBase =
+        merged().index(request -> request.latest().baseRef(), PullRequestHistory.BY_MERGE);
+    mergedByCommit =
+        merged().indexAll(request -> List.of(request.sha()), PullRequestHistory.BY_MERGE);
+  }
+
+  /** Returns all pull requests. */
+  public Relation<PullRequestHistory> all() {
+    return all;
+  }
+
+  /** Returns the merged pull requests. */
+  public Relation<PullRequestHistory> merged() {
+    return all.filter(request -> request.mergedAt() != null);
+  }
+
+  /** Returns the pull requests that are open, or were closed without a merge. */
+  public Relation<PullRequestHistory> unmerged() {
+    return all.filter(request -> request.mergedAt() == null);
+  }
+
+  /** Returns all pull requests by number. */
+  public List<PullRequestHistory> byNumber() {
+    return byNumber.get();
+  }
+
+  /** Returns the pull requests that were merged as a commit, or ever had it as head, by number. */
+  public List<PullRequestHistory> withCommit(String sha) {
+    return byCommit.get(sha);
+  }
+
+  /** Returns the pull requests that were merged into a branch. */
+  public List<PullRequestHistory> mergedInto(String branch) {
+    return mergedByBase.get(branch);
+  }
+
+  /** Returns the pull requests that have a merge commit. */
+  public List<PullRequestHistory> mergedAs(String sha) {
+    return mergedByCommit.get(sha);
+  }
+
+  /** Returns the number of merges into each branch. No rule may call it. */
+  Map<String, Integer> mergeCounts() {
+    return mergedByBase.counts();
+  }
+
+  private PullRequestHistory historyOf(PullRequest request) {
+    List<PullRequestChange> ownStates = List.copyOf(states.get(request.number()));
+    Commit commit = request.state().equals("closed") ? landedByBot(request) : null;
+    return commit != null
+        ? new PullRequestHistory(request, ownStates, commit.pushedAt(), commit.sha(), false)
+        : new PullRequestHistory(
+            request, ownStates, request.mergedAt(), request.mergeCommitSha(), false);
+  }
+
+  /** Returns the first commit that a bot pushed to the base, and whose subject has the number. */
+  private @Nullable Commit landedByBot(PullRequest request) {
+    String number = Long.toString(request.number());
+    return landingPushes.get(number).stream()
+        .filter(push -> push.branch().equals(request.baseRef()))
+        .flatMap(push -> push.commits().stream())
+        .filter(commit -> numberOf(commit).equals(number))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the number that ends the subject of a commit; empty if there is none. */
+  private static String numberOf(Commit commit) {
+    List<String> numbers = commit.mentions().pullRequestNumbers();
+    String number = numbers.isEmpty() ? "" : numbers.get(numbers.size() - 1);
+    return commit.subject().strip().endsWith("(#" + number + ")") ? number : "";
+  }
+
+  private static List<String> commitsOf(PullRequestHistory request) {
+    List<String> hashes = new ArrayList<>(List.of(request.sha(), request.latest().headSha()));
+    request.states().forEach(state -> hashes.add(state.headSha()));
+    return hashes;
+  }
+}

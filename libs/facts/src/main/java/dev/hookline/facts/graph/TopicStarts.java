@@ -1,0 +1,100 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.facts.graph.BranchStarts.UnknownStart;
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequestChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds where the topic branch of a commit starts. It remembers its answers, so it must be dropped
+ * together with the result that it was made for.
+ */
+public final class TopicStarts {
+  private final History history;
+  private final PushLog log;
+  private final Map<BranchPush, Optional<UnknownStart>> byPush = new HashMap<>();
+
+  /** Takes the history of a repository. */
+  public TopicStarts(History history) {
+    this.history = history;
+    this.log = history.log();
+  }
+
+  /** Returns the start of a commit's topic branch; null if the graph has the commit's ancestors. */
+  public @Nullable UnknownStart of(String sha) {
+    if (hasKnownAncestors(sha)) {
+      return null;
+    }
+    return Optional.ofNullable(firstPushToTopic(sha))
+        .flatMap(this::ofPush)
+        .orElseGet(() -> ofHeadWithoutPush(sha));
+  }
+
+  /** The new commits of a push start where its {@code before} starts, if that commit is known. */
+  private Optional<UnknownStart> ofPush(BranchPush last) {
+    List<BranchPush> chain = new ArrayList<>();
+    Optional<UnknownStart> start = Optional.empty();
+    for (BranchPush push = last; push != null; push = previousOf(push)) {
+      if (byPush.containsKey(push)) {
+        start = byPush.get(push);
+        break;
+      }
+      chain.add(push);
+      if (push.forced() || !isPushedOrImported(push.before())) {
+        start = Optional.of(history.starts().unknownStart(push.branch(), push.at()));
+        break;
+      }
+    }
+    for (BranchPush push : chain) {
+      byPush.put(push, start);
+    }
+    return start;
+  }
+
+  private @Nullable BranchPush previousOf(BranchPush push) {
+    BranchPush previous = hasKnownAncestors(push.before()) ? null : firstPushToTopic(push.before());
+    return previous != null && BranchPush.ORDER.compare(previous, push) < 0 ? previous : null;
+  }
+
+  private @Nullable BranchPush firstPushToTopic(String sha) {
+    List<BranchPush> pushes = log.listing(sha);
+    return pushes.isEmpty() || history.starts().isLongLived(pushes.get(0)) ? null : pushes.get(0);
+  }
+
+  /** The pushes to a fork are never reported, and other pushes may be lost. */
+  private @Nullable UnknownStart ofHeadWithoutPush(String sha) {
+    Commit head = log.commit(sha);
+    for (PullRequestHistory request : history.requests().withCommit(sha)) {
+      boolean isPushed = head != null && head.branch().equals(request.branch());
+      if (!isPushed && !history.starts().isLongLived(request.branch())) {
+        for (PullRequestChange state : request.states()) {
+          if (state.headSha().equals(sha)) {
+            return history.starts().unknownStart(request.branch(), state.at());
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  private boolean isPushedOrImported(String sha) {
+    return !sha.isEmpty() && (log.commit(sha) != null || hasKnownAncestors(sha));
+  }
+
+  /** Returns whether the real parents are known, or a long-lived branch has been at the commit. */
+  private boolean hasKnownAncestors(String sha) {
+    for (BranchPush push : log.fromOrTo(sha)) {
+      if (history.starts().isLongLived(history.branches().to(push.branch()).get(0))) {
+        return true;
+      }
+    }
+    return log.hasParents(sha)
+        || history.requests().mergedAs(sha).stream()
+            .anyMatch(request -> BranchLog.hasLostPush(request, log));
+  }
+}

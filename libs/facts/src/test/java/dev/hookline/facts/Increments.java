@@ -1,0 +1,65 @@
+package dev.hookline.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.model.Account;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.TeamChange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+
+/** Checks that a continued computation gives the rows of a new computation. */
+public final class Increments {
+  private static final int STEPS = Integer.getInteger("steps", 6);
+
+  private final ChangingScope scope = new ChangingScope(TestObjects.ORG);
+  private final Catalog catalog;
+
+  public Increments(Catalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** Takes a few random objects away and gives them back, in each of some steps. */
+  public static void assertEqualToNewComputations(
+      Catalog catalog, List<ModelObject> all, Random random) {
+    Increments increments = new Increments(catalog);
+    increments.check(all);
+    for (int step = 0; step < STEPS && !all.isEmpty(); step++) {
+      List<ModelObject> fewer = new ArrayList<>(all);
+      for (int count = 1 + random.nextInt(3 + all.size() / 100);
+          count > 0 && !fewer.isEmpty();
+          count--) {
+        fewer.remove(random.nextInt(fewer.size()));
+      }
+      increments.check(fewer);
+    }
+    increments.check(all);
+  }
+
+  /** Updates the computation to these objects, and compares. */
+  public void check(List<ModelObject> objects) {
+    People people =
+        People.of(
+            catalog,
+            TestObjects.only(Account.class, objects),
+            TestObjects.only(TeamChange.class, objects));
+    Map<Fact, Integer> surplus = new HashMap<>();
+    scope.update(catalog, people, objects).forEach(row -> surplus.merge(row, 1, Integer::sum));
+    new ChangingScope(TestObjects.ORG)
+        .update(catalog, people, objects)
+        .forEach(row -> surplus.merge(row, -1, Integer::sum));
+    surplus.values().removeIf(count -> count == 0);
+    assertThat(surplus).as("rows that are too many (1) or missing (-1)").isEmpty();
+  }
+
+  /** Returns how many checks have continued the computation. */
+  public int continued() {
+    return scope.continued();
+  }
+}

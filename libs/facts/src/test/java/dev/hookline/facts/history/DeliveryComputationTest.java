@@ -1,0 +1,75 @@
+package dev.hookline.facts.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.facts.Increments;
+import dev.hookline.facts.TestCatalogs;
+import dev.hookline.facts.TestObjects;
+import dev.hookline.facts.TestObjects.Delivery;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.history.RandomHistory.Team;
+import dev.hookline.facts.shipping.Shipped;
+import dev.hookline.facts.shipping.Way;
+import dev.hookline.model.ModelObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
+import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
+import org.eclipse.jgit.lib.Repository;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** After each webhook, the rows of a continued computation equal those of a new computation. */
+class DeliveryComputationTest {
+  private static final int SEEDS = Integer.getInteger("seeds", 1);
+  private static final int MAX_STEPS = Integer.getInteger("steps", 60);
+
+  @ParameterizedTest
+  @EnumSource(Team.class)
+  void followsARandomHistory(Team team) throws IOException {
+    for (int seed = 0; seed < 2 * SEEDS; seed++) {
+      try (Repository repository = new InMemoryRepository(new DfsRepositoryDescription("shop"))) {
+        RandomHistory history = RandomHistory.generate(repository, team, seed, 80);
+        follow(Catalog.DEFAULT, history.deliveries(), new Random(seed));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(Way.class)
+  void followsEachWayOfShipping(Way way) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Shipped shipped = way.simulate(seed);
+      List<Delivery> deliveries =
+          shipped.webhooks().stream()
+              .map(
+                  sent ->
+                      new Delivery(
+                          sent.source(),
+                          sent.eventType(),
+                          new String(sent.body(), UTF_8),
+                          sent.at()))
+              .toList();
+      follow(TestCatalogs.parse(shipped.catalog()), deliveries, new Random(seed));
+    }
+  }
+
+  /** Most objects arrive in order. Some are late, also without the others of their webhook. */
+  private static void follow(Catalog catalog, List<Delivery> deliveries, Random random) {
+    List<ModelObject> objects = TestObjects.everyVersion(TestObjects.ORG, deliveries);
+    for (int i = objects.size() - 1; i >= 0; i--) {
+      if (random.nextInt(10) == 0) {
+        int delay = random.nextInt(random.nextBoolean() ? 10 : objects.size());
+        objects.add(Math.min(objects.size() - 1, i + delay), objects.remove(i));
+      }
+    }
+    Increments increments = new Increments(catalog);
+    int maxStep = 1 + 2 * objects.size() / MAX_STEPS;
+    for (int count = 1; count < objects.size(); count += 1 + random.nextInt(maxStep)) {
+      increments.check(TestObjects.newest(objects.subList(0, count)));
+    }
+    assertThat(increments.continued()).isGreaterThan(10);
+  }
+}
