@@ -57,8 +57,13 @@ public final class WebhookAnalyticsMain {
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
     // An unpartitioned filter of a large file is evicted from the cache and reread for each event.
     settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
-    // Every fourth checkpoint compacts the base level, so that level must stay small.
-    settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "32mb");
+    // Each checkpoint flushes a file of random keys, so every fourth checkpoint rewrites the whole
+    // base level, however few events arrived. With 2 MB, the five bounded levels hold 22 GB.
+    settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "2mb");
+    // Levels 0 to 2 are small and often rewritten. The last entry applies to all deeper levels.
+    settings.setString(
+        "state.backend.rocksdb.compression.per.level",
+        "NO_COMPRESSION;NO_COMPRESSION;NO_COMPRESSION;SNAPPY_COMPRESSION");
     return settings;
   }
 
