@@ -190,6 +190,7 @@ final class Update {
     ObjectCache.Delta delta = refresh(objects, scope, snapshot, ids, heap);
     StoredRows rows = isValid ? cached.rows() : readRows(scope, Conditions.ALL, heap);
     DeliveryScope earlier = isValid ? cached.computed() : null;
+    boolean isUnchanged = earlier != null && delta.isEmpty() && !task.isRerouted();
     Rules rules =
         facts -> {
           if (earlier == null || !snapshot.update(earlier, delta.removed(), delta.added())) {
@@ -197,14 +198,19 @@ final class Update {
             snapshot.compute(objects.all(), facts);
           }
         };
-    compare(scope, deliver(scope, snapshot, rules), rows, 0);
+    if (isUnchanged) {
+      results.put(scope, Mark.written(rows.checksum()));
+    } else {
+      compare(scope, deliver(scope, snapshot, rules), rows, 0);
+    }
+    DeliveryScope computed = isUnchanged ? earlier : snapshot;
     long bytesPerObject =
         isValid ? cached.bytesPerObject() : heap.bytes() / Math.max(1, objects.size());
     heap.close();
     if (results.get(scope).isWritten()) {
       environment
           .cache()
-          .put(scope, new ScopeCache.Entry(workflows, objects, snapshot, rows, bytesPerObject));
+          .put(scope, new ScopeCache.Entry(workflows, objects, computed, rows, bytesPerObject));
     }
   }
 
