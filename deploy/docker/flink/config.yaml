@@ -94,7 +94,13 @@ restart-strategy:
 state:
   backend:
     type: rocksdb
+pipeline:
+  # watermarks only decide when state is removed
+  auto-watermark-interval: 1 s
 execution:
+  buffer-timeout:
+    # Each checkpoint flushes the buffers, and no row is written before its checkpoint.
+    interval: 1 s
   checkpointing:
     # start-jobmanager sets the checkpoint directories at each start
     incremental: true

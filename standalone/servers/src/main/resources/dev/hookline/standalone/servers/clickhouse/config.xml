@@ -7,6 +7,8 @@
   <!-- With its default of two threads, the library logs warnings all the time. -->
   <background_schedule_pool_size>16</background_schedule_pool_size>
   <background_streaming_schedule_pool_size>16</background_streaming_schedule_pool_size>
+  <!-- By default a thread reads the memory usage 20 times a second. -->
+  <memory_worker_period_ms>1000</memory_worker_period_ms>
 
   <!-- As in a server's config.xml. -->
   <access_control_improvements>
