@@ -69,6 +69,11 @@ public record MigratedDatabase(EmbeddedClickHouse server, String name) {
     return new ClickHouseClient(url(), EmbeddedClickHouse.WRITER, server.writerPassword(), name);
   }
 
+  /** Returns the writer of the shared database, behind a proxy. */
+  public static ClickHouseClient writerAt(URI proxy, EmbeddedClickHouse server) {
+    return new ClickHouseClient(proxy, EmbeddedClickHouse.WRITER, server.writerPassword(), NAME);
+  }
+
   /** Returns a client of the analyst, who only reads. */
   public ClickHouseClient analyst() {
     return new ClickHouseClient(url(), EmbeddedClickHouse.ANALYST, server.analystPassword(), name);

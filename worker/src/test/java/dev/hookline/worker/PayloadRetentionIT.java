@@ -7,12 +7,14 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,8 +33,8 @@ class PayloadRetentionIT {
 
   private static ClickHouseClient writer;
 
-  @BeforeAll
-  static void create() {
+  @BeforeEach
+  void create() {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
   }
 
@@ -63,6 +65,20 @@ class PayloadRetentionIT {
     expire();
     assertThat(run("SELECT count(payload) FROM normalized_events WHERE event_id = 'old'"))
         .containsExactly("0");
+  }
+
+  @Test
+  void aRunWithoutWorkReadsNeitherExpiredNorNewEvents() throws IOException {
+    run(
+        """
+        INSERT INTO normalized_events (payload_time, received_at, payload_expired)
+        SELECT toDateTime('2024-04-01') + number * 30 AS time, time, time < '2024-05-01' FROM numbers(100000)""");
+
+    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+      ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
+      new PayloadRetention(counted, Duration.ofDays(30), CLOCK).runOnce();
+      assertThat(proxy.rowsRead()).isLessThan(10_000);
+    }
   }
 
   /** Runs two rounds in a row, as two workers would. */

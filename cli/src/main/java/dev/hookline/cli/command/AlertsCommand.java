@@ -75,7 +75,7 @@ public final class AlertsCommand {
     Terminal terminal = context.terminal(false);
     ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =
-        rule.org().map(List::of).orElseGet(() -> RuleQuery.organisations(clickhouse));
+        rule.org().map(List::of).orElseGet(() -> RuleQuery.organisations(clickhouse, List.of()));
     Preview preview = new Preview(orgs, from, now.plus(RuleQuery.CLOCK_SKEW));
     Set<UUID> ids =
         preview.run(

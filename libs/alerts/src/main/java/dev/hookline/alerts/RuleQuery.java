@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs the query of a validated rule.
@@ -46,6 +48,7 @@ public final class RuleQuery {
 
   private static final int ROWS_PER_QUERY = 2_000;
   private static final int ROWS_PER_BATCH = 1_000;
+  private static final int MAX_BOUND_ORGANISATIONS = 1_000;
   private static final int MAX_READ_ATTEMPTS = 10;
   private static final Duration READ_BACKOFF = Duration.ofMillis(100);
   private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
@@ -72,6 +75,7 @@ public final class RuleQuery {
   private final ClickHouseClient clickhouse;
   private final FactReads facts;
   private final boolean readsFacts;
+  private final Set<String> words;
   private final Map<String, String> types = new LinkedHashMap<>();
 
   /** By organisation and minute: the sum of the hashes of the rows that were emitted. */
@@ -109,14 +113,27 @@ public final class RuleQuery {
     factory.validate(types.keySet());
     facts = new FactReads(clickhouse);
     readsFacts = facts.readsFacts(rule.sql());
+    words = facts.wordsOf(rule.sql());
   }
 
-  /** Returns the organisations that have events, or a hook that was checked. */
-  public static List<String> organisations(ClickHouseClient clickhouse) {
+  /**
+   * Returns the organisations that have events, or a hook that was checked.
+   *
+   * @param known an earlier result. It stays in the result, and its rows are not read.
+   */
+  public static List<String> organisations(ClickHouseClient clickhouse, List<String> known) {
     Sql sql =
         Sql.of(
-            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks");
-    return clickhouse.query(sql).path("data").findValuesAsText("org");
+                """
+                SELECT DISTINCT org FROM events_by_hour WHERE org NOT IN {known:Array(String)}
+                UNION DISTINCT SELECT org FROM hook_checks""")
+            .bind("known", known.stream().limit(MAX_BOUND_ORGANISATIONS).toList());
+    return Stream.concat(known.stream(), clickhouse.strings(sql).stream()).distinct().toList();
+  }
+
+  /** Returns whether the query may read a table, itself or through any views. */
+  public boolean mayRead(String table) {
+    return words.contains(table);
   }
 
   private void requireType(String column, String ifAbsent, String expected, String fix) {

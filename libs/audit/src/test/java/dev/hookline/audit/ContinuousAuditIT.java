@@ -10,6 +10,7 @@ import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

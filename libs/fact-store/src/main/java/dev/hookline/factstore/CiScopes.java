@@ -27,15 +27,24 @@ record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reserv
   /** So many ids fit into one bound value. */
   static final int RUNS_PER_PAGE = 4_000;
 
-  /** Without FINAL it also finds former relatives, and so do the stored facts. */
+  /**
+   * Without FINAL it also finds former relatives, and so do the stored facts. Each part of the
+   * union uses another index, which a condition with OR would not.
+   */
   private static final String RELATIVES =
       """
       SELECT DISTINCT arrayJoin(if(parent_run_id = 0, [run_id], [run_id, parent_run_id]))
-      FROM workflow_runs WHERE org = {org:String} AND %1$s AND (
-          %2$s OR (parent_run_id != 0 AND %3$s) OR (sha != '' AND sha IN (
+      FROM (
+          SELECT run_id, parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
+          UNION ALL
+          SELECT run_id, parent_run_id FROM workflow_runs
+          WHERE org = {org:String} AND %1$s AND parent_run_id != 0 AND %3$s
+          UNION ALL
+          SELECT run_id, parent_run_id FROM workflow_runs
+          WHERE org = {org:String} AND %1$s AND sha != '' AND sha IN (
               SELECT sha FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
               UNION ALL
-              SELECT head_sha FROM fact_workflow_runs WHERE %4$s AND %2$s)))""";
+              SELECT head_sha FROM fact_workflow_runs WHERE %4$s AND %2$s))""";
 
   /** The objects of some runs of one repository. */
   private record Runs(

@@ -6,9 +6,11 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -38,6 +40,13 @@ public record FactReads(ClickHouseClient clickHouse) {
 
   /** Returns whether a query names a table of facts, itself or through any views. */
   public boolean readsFacts(String sql) {
+    Set<String> words = wordsOf(sql);
+    return FactTable.ALL.stream().map(FactTable::name).anyMatch(words::contains);
+  }
+
+  /** Returns the words of a query and of all views below it. They include its tables. */
+  public Set<String> wordsOf(String sql) {
+    Set<String> words = new HashSet<>();
     Map<String, String> views = new HashMap<>();
     clickHouse.rows(
         "SELECT name, as_select FROM system.tables WHERE engine = 'View'"
@@ -47,14 +56,12 @@ public record FactReads(ClickHouseClient clickHouse) {
     queries.add(sql);
     while (!queries.isEmpty()) {
       for (String word : WORD.matcher(queries.remove()).results().map(m -> m.group()).toList()) {
-        if (FactTable.ALL.stream().anyMatch(table -> table.name().equals(word))) {
-          return true;
-        } else if (views.containsKey(word)) {
-          queries.add(views.remove(word));
+        if (words.add(word) && views.containsKey(word)) {
+          queries.add(views.get(word));
         }
       }
     }
-    return false;
+    return words;
   }
 
   /** Returns the value for {@link #isConsistent}, or empty while an update is under way. */

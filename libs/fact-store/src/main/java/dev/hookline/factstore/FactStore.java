@@ -219,7 +219,7 @@ public final class FactStore {
     long start = System.nanoTime();
     Map<Scope, Mark> results;
     try {
-      ScopeMarks marks = ScopeMarks.read(clickHouse, batch.stream().map(Task::scope).toList());
+      ScopeMarks marks = ScopeMarks.read(clickHouse, batch);
       FactWriter rows = new FactWriter(this::insert, marks, writer);
       Update.Environment environment =
           new Update.Environment(cache, beforeStep, large, /* isAudit= */ false);
@@ -250,7 +250,7 @@ public final class FactStore {
     Map<Mismatch, Long> counts = new LinkedHashMap<>();
     Consumer<StoredRows.Write> counter =
         row -> counts.merge(new Mismatch(row.scope(), row.table().name(), 0), 1L, Long::sum);
-    ScopeMarks marks = ScopeMarks.read(clickHouse, batch.stream().map(Task::scope).toList());
+    ScopeMarks marks = ScopeMarks.read(clickHouse, batch);
     Update.Environment environment =
         new Update.Environment(cache, beforeStep, /* isLarge= */ true, /* isAudit= */ true);
     Map<Scope, Mark> results =

@@ -2,6 +2,7 @@ package dev.hookline.factstore;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.factstore.Backlog.Task;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -51,12 +52,18 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
 
   private static final Sql NOW = Sql.of("SELECT 'now', toUInt64(toUnixTimestamp64Micro(now64(6)))");
 
-  static ScopeMarks read(ClickHouseClient clickHouse, List<Scope> scopes) {
-    Sql condition = condition(scopes);
-    // The stored versions count too, as the clock may have been set back.
+  static ScopeMarks read(ClickHouseClient clickHouse, List<Task> tasks) {
+    Sql condition = condition(tasks.stream().map(Task::scope).toList());
+    // The stored versions count too, as the clock may have been set back. Once a scope was compared
+    // whole, its mark has the highest version, so an event need not read all rows.
+    boolean wereCompared = tasks.stream().allMatch(task -> task.ids().isComplete());
     List<Sql> maxima = new ArrayList<>(List.of(NOW));
     for (String table : FACT_TABLES) {
-      String query = "SELECT '%1$s', max(version) FROM %1$s WHERE %%s".formatted(table);
+      String limit =
+          wereCompared && !table.equals(TABLE) ? "LIMIT 1 SETTINGS max_block_size = 1" : "";
+      String query =
+          "SELECT '%1$s', max(version) FROM (SELECT version FROM %1$s WHERE %%s %2$s)"
+              .formatted(table, limit);
       maxima.add(Conditions.format(query, condition));
     }
     Map<String, Long> versions = new HashMap<>();

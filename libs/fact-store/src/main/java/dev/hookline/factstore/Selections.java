@@ -29,7 +29,7 @@ final class Selections {
   private static final String DEPLOYING_RUNS =
       """
       %1$s AND (%2$s OR parent_run_id != 0 OR run_id IN (
-          SELECT parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s))""";
+          SELECT parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s AND parent_run_id != 0))""";
 
   /** This finds more issues than the incidents. The rules decide. */
   private static final Sql MAY_BE_INCIDENT =

@@ -2,7 +2,14 @@ package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.IssueTransition;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Cases of incremental updates that are too rare for {@link FactStorePropertyIT}. */
@@ -43,5 +50,48 @@ class IncrementalUpdateIT extends FactStoreFixture {
     assertThat(store.catchUp()).isEmpty();
     assertThat(steps).contains("part of delivery/");
     assertThat(run("SELECT deployment_id FROM fact_deployments FINAL")).containsExactly("1");
+  }
+
+  @Test
+  void anEventOfCiOrOfAnIssueScansNoHistory() throws IOException {
+    int history = 200_000;
+    for (String insert :
+        List.of(
+            "workflow_runs (org, source, repo_id, run_id, sha) SELECT 'acme', 'github', 7, n, hex(n)",
+            "fact_workflow_runs (org, scope, row_id, run_id, head_sha) SELECT 'acme', 'ci/github/7', sipHash64(n), n, hex(n)",
+            "fact_workflow_jobs (org, scope, row_id, run_id) SELECT 'acme', 'ci/github/7', sipHash64(n), n",
+            "fact_issues (org, source, scope, row_id, id) SELECT 'acme', 'github', 'issues/github/7', sipHash64(n), n",
+            "fact_issue_transitions (org, scope, row_id, id) SELECT 'acme', 'issues/github/7', sipHash64(n), n")) {
+      run(
+          "INSERT INTO %s FROM (SELECT number + 10 AS n FROM numbers(%d))"
+              .formatted(insert, history));
+    }
+    Position before = new InsertLog(writer).position();
+    insert(issue(1, 7, "second"));
+    Scope ci = new Scope("acme", "ci/github/7");
+    Scope issues = new Scope("acme", "issues/github/7");
+
+    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+      ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
+      Sql runIds = Conditions.in("run_id", List.of("1"));
+      Sql issueIds = Conditions.in("id", List.of("1"));
+      new InsertLog(counted).objects(before, new InsertLog(writer).position());
+      ScopeMarks.read(counted, List.of(Backlog.Task.rerouted(ci, TIME)));
+      CiScopes.withRelatives(new ObjectReader(counted, "acme", bytes -> {}), ci, List.of("1"));
+      StoredRows.read(
+          counted,
+          List.of(ci),
+          Set.of("fact_workflow_runs", "fact_workflow_jobs"),
+          runIds,
+          bytes -> {});
+      StoredRows.read(
+          counted,
+          List.of(issues),
+          Set.of("fact_issues", "fact_issue_transitions"),
+          issueIds,
+          bytes -> {});
+
+      assertThat(proxy.rowsRead()).as("less than one scan of one table").isLessThan(history);
+    }
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** For each test a repository at the fake server, and an organisation of its own in real tables. */
 public abstract class SmallOrganisation {
   @RegisterExtension
-  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+  protected static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   protected static EventTables tables;
 

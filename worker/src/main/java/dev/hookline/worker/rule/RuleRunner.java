@@ -58,6 +58,8 @@ public final class RuleRunner implements PeriodicTask {
   private final CompleteUntil completeness;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private final Map<Path, Map<String, RuleStatus>> statusesByOrganisation = new HashMap<>();
+  private final Map<RuleQuery, Map<String, RuleInputs>> lastInputs = new HashMap<>();
+  private List<String> organisations = List.of();
   private volatile Map<Path, RuleStatus> statuses = Map.of();
 
   /**
@@ -100,6 +102,7 @@ public final class RuleRunner implements PeriodicTask {
         });
     queries.keySet().retainAll(latest.keySet());
     statusesByOrganisation.keySet().retainAll(latest.keySet());
+    lastInputs.keySet().retainAll(queries.values());
     statuses = latest;
   }
 
@@ -109,12 +112,13 @@ public final class RuleRunner implements PeriodicTask {
   }
 
   /**
-   * One run of all rules. It queries the organisations and the completeness once, and only if a
-   * rule needs them.
+   * One run of all rules. It queries the organisations, the tables' versions and the completeness
+   * once, and only if a rule needs them.
    */
   private final class Round {
     private final Set<String> names = new HashSet<>();
-    private @Nullable List<String> organisations;
+    private boolean hasOrganisations;
+    private @Nullable Map<String, String> tableVersions;
     private final Map<String, Optional<Instant>> completeUntil = new HashMap<>();
     private @Nullable Map<String, String> incomplete;
 
@@ -146,8 +150,9 @@ public final class RuleRunner implements PeriodicTask {
     private RuleStatus runForEachOrganisation(Path file) {
       RuleQuery query = queries.get(file);
       Rule rule = query.rule();
-      if (organisations == null && rule.org().isEmpty()) {
-        organisations = RuleQuery.organisations(clickhouse);
+      if (!hasOrganisations && rule.org().isEmpty()) {
+        organisations = RuleQuery.organisations(clickhouse, organisations);
+        hasOrganisations = true;
       }
       Map<String, RuleStatus> previous =
           statusesByOrganisation.computeIfAbsent(file, first -> new HashMap<>());
@@ -190,9 +195,17 @@ public final class RuleRunner implements PeriodicTask {
 
     private RuleStatus insert(RuleQuery query, String org, Instant until) {
       Rule rule = query.rule();
+      if (tableVersions == null) {
+        tableVersions = RuleInputs.tableVersions(clickhouse);
+      }
+      RuleInputs inputs = RuleInputs.of(query, tableVersions, until);
+      Map<String, RuleInputs> last = lastInputs.computeIfAbsent(query, first -> new HashMap<>());
       try {
-        Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
-        query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
+        if (!inputs.equals(last.get(org))) {
+          Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
+          query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
+          last.put(org, inputs);
+        }
         return running(rule);
       } catch (FactsChangingException e) {
         return new RuleStatus(rule.name(), "waiting", e.getMessage());

@@ -63,6 +63,8 @@ abstract class RuleFixture {
   final User ada = acme.user("ada");
   final SimulatedRepository shop = acme.repository("shop");
 
+  String clickHouseUrl = STACK.clickHouse().httpUrl();
+
   RuleFixture() throws IOException {}
 
   @BeforeAll
@@ -105,7 +107,7 @@ abstract class RuleFixture {
             "clickhouse",
             Map.of(
                 "url",
-                STACK.clickHouse().httpUrl(),
+                clickHouseUrl,
                 "database",
                 MigratedDatabase.NAME,
                 "analystPassword",

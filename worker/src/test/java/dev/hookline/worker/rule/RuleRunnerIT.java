@@ -1,11 +1,14 @@
 package dev.hookline.worker.rule;
 
+import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -181,5 +184,46 @@ class RuleRunnerIT extends RuleFixture {
     }
     assertThat(table.rows("split_part(text, ' ', 4)"))
         .containsExactly("opened:", "resolved:", "reopened:", "resolved:");
+  }
+
+  @Test
+  void aRuleReadsNoHistoryWhileItsTablesAndTheMinuteStayTheSame() throws Exception {
+    views.run(
+        """
+        INSERT INTO events_by_hour (org, hour, ingest_block)
+        SELECT '%s', toDateTime(number * 3600), generateUUIDv4() FROM numbers(100000)"""
+            .formatted(org));
+    Files.writeString(
+        directory.resolve("mine.sql"),
+        VALID + "FROM v_events_by_hour WHERE org = {org:String} AND events = 7777");
+    try (RowCountingProxy proxy = new RowCountingProxy(clickHouseUrl)) {
+      clickHouseUrl = proxy.address().toString();
+      try (RuleRunner runner = runner("slack")) {
+        runner.runOnce();
+        assertThat(proxy.rowsRead()).isGreaterThan(200_000);
+        eventually(
+            () -> {
+              runner.runOnce();
+              assertThat(proxy.rowsRead()).isLessThan(30_000);
+            });
+
+        views.run("INSERT INTO events_by_hour (org, events) VALUES ('%s', 7777)".formatted(org));
+        runner.runOnce();
+      }
+    }
+    assertThat(table.rows("rule")).containsExactly("mine");
+  }
+
+  @Test
+  void aCauseThatOnlyTheClockRevealsIsSent() throws Exception {
+    long due = Instant.now().getEpochSecond() + 2;
+    rule("mine", VALID.replace("6h", "1min") + "WHERE now() >= " + due);
+    try (RuleRunner runner = runner("slack")) {
+      eventually(
+          () -> {
+            runner.runOnce();
+            assertThat(table.rows("rule")).containsExactly("mine");
+          });
+    }
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.audit;
+package dev.hookline.testsupport.proxy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -13,14 +13,14 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Forwards queries to ClickHouse, and adds up the rows that it reports to have read. */
-final class RowCountingProxy implements AutoCloseable {
+public final class RowCountingProxy implements AutoCloseable {
 
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final AtomicLong rows = new AtomicLong();
   private final HttpServer server;
 
-  RowCountingProxy(String clickHouse) throws IOException {
+  public RowCountingProxy(String clickHouse) throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> forward(exchange, clickHouse));
     server.start();
@@ -44,12 +44,13 @@ final class RowCountingProxy implements AutoCloseable {
     }
   }
 
-  URI address() {
+  public URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  long rowsRead() {
-    return rows.get();
+  /** Returns the rows that were read since the last call. */
+  public long rowsRead() {
+    return rows.getAndSet(0);
   }
 
   @Override

@@ -40,10 +40,11 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
     return checks.stream().findFirst();
   }
 
+  /** Passes an id once for each stored copy. Without FINAL, the index skips all older rows. */
   void forEachReceivedSince(Instant since, Consumer<String> eventIds) {
     String received =
         """
-        SELECT event_id FROM v_events
+        SELECT event_id FROM normalized_events
         WHERE org = {org:String} AND source = 'github' AND received_at >= {since:DateTime64(3, 'UTC')}""";
     writer.rows(ofHook(received).bind("since", since), row -> eventIds.accept(row.get(0).asText()));
   }

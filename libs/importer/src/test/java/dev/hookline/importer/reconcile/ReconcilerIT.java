@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.importer.SmallOrganisation;
 import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.importer.fake.ApiDescriptions;
 import dev.hookline.importer.fake.GitHubHooks;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -168,5 +171,24 @@ class ReconcilerIT extends SmallOrganisation {
     api.hooks.attempt(webhooks.get(2), 503);
 
     assertThat(reconcileAfter(11).redelivered()).isOne();
+  }
+
+  @Test
+  void aRunReadsNoOldEvents() throws IOException {
+    tables.lines(
+        """
+        INSERT INTO normalized_events (org, source, event_id, received_at)
+        SELECT '%s', 'github', toString(number), now() - INTERVAL 9 DAY FROM numbers(100000)"""
+            .formatted(org));
+    deliver(202, true);
+    deliver(503, false);
+    reconcileAfter(11);
+
+    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+      ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
+      new Reconciler(client, org, counted, api).run(List.of());
+      assertThat(proxy.rowsRead()).isLessThan(50_000);
+    }
+    assertThat(completeness().missing()).isOne();
   }
 }
