@@ -91,7 +91,9 @@ final class LocalStack implements AutoCloseable {
         FlinkJob.of(settings.jobJar())
             .withArgs("--config", settings.jobConfig().toString())
             .withEnvironment(settings.environment());
-    Objects.requireNonNull(servers).startFlink(job, settings.taskManagers());
+    // Each subtask takes part in each checkpoint, which is most of the CPU without events.
+    Objects.requireNonNull(servers)
+        .startFlink(job.withParallelism(settings.taskManagers()), settings.taskManagers());
   }
 
   private void startProgram(Program program, Path config, String url, String adminUrl) {
