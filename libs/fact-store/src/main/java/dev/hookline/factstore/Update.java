@@ -122,6 +122,8 @@ final class Update {
         StoredRows.read(clickHouse, scopes, marks.tablesWithRows(), Conditions.ALL, heap);
     for (Scope scope : scopes) {
       compare(scope, rules.getOrDefault(scope, Rules.NONE), stored.remove(scope), 0);
+      // Delivery rules keep their whole computation. Free it before the next scope.
+      rules.remove(scope);
     }
   }
 
