@@ -74,8 +74,8 @@ public final class Dataflow {
   }
 
   /**
-   * Returns a value that is computed at each refresh, and so may read anything. The rules that have
-   * read the value run again only if it differs.
+   * Returns a value that is computed at each refresh, and so needs no record of its reads. The
+   * rules that have read the value run again only if it differs.
    */
   public <V> Supplier<V> watch(Supplier<V> compute) {
     Input<V> value = new Input<>();
@@ -108,7 +108,7 @@ public final class Dataflow {
     return changed;
   }
 
-  /** Runs a rule, and returns all that it has read. */
+  /** Runs a rule, and returns all that it has read. The rule must not call this method. */
   public Lookups record(Runnable rule) {
     IntStream.Builder keys = IntStream.builder();
     reads = keys;

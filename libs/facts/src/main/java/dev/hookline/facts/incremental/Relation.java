@@ -72,8 +72,10 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns an action that publishes the results of a rule for each item. The action retracts and
-   * publishes again the results that may have changed. The results themselves are not kept.
+   * Returns an action that publishes the results of a rule for each item. Unlike {@link #derive},
+   * nothing runs until the caller runs the action, which it must do in each update before {@link
+   * Dataflow#finish}. The action retracts and publishes again the results that may have changed.
+   * The results themselves are not kept.
    *
    * @param publish publishes a result, and returns the action that retracts it
    */
@@ -86,7 +88,10 @@ public final class Relation<T> {
     return new Derivation<>(flow, this, rule, replace)::refresh;
   }
 
-  /** Returns the items by a key of theirs. The order must tell apart all items that matter. */
+  /**
+   * Returns the items by a key of theirs. Items that the order finds equal stay in an order that
+   * depends on their arrival, so no result may depend on it.
+   */
   public <K> Index<K, T> index(Function<T, K> key, Comparator<? super T> order) {
     return indexEach((item, entries) -> entries.accept(key.apply(item), item), order);
   }

@@ -2,6 +2,7 @@ package dev.hookline.facts.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hookline.facts.Increments;
 import dev.hookline.facts.TestCatalogs;
@@ -13,11 +14,14 @@ import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
 import dev.hookline.model.ModelObject;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
 import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
 import org.eclipse.jgit.lib.Repository;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -53,6 +57,23 @@ class DeliveryComputationTest {
                           sent.at()))
               .toList();
       follow(TestCatalogs.parse(shipped.catalog()), deliveries, new Random(seed));
+    }
+  }
+
+  /** Objects also contradict each other, are replaced and disappear. */
+  @Test
+  void followsATangledHistory() {
+    for (int seed = 0; seed < 15 * SEEDS; seed++) {
+      TangledHistory history = new TangledHistory(seed);
+      Increments increments = new Increments(TestCatalogs.parse(history.catalog()));
+      for (int step = 0; step < 100; step++) {
+        List<ModelObject> objects = new ArrayList<>(history.next());
+        Collections.shuffle(objects, new Random(step));
+        assertThatCode(() -> increments.check(objects))
+            .as("seed %d, step %d", seed, step)
+            .doesNotThrowAnyException();
+      }
+      assertThat(increments.continued()).isGreaterThan(50);
     }
   }
 
