@@ -296,7 +296,7 @@ final class Story {
     objects.addAll(others);
   }
 
-  /** Computes the rows, and checks that the reverse order and a used memo give the same. */
+  /** Computes the rows, and checks that the reverse order and updates give the same. */
   CaseRows rows(String yaml) {
     Catalog catalog = TestCatalogs.parse(yaml);
     List<ModelObject> all = new ArrayList<>(TestObjects.of(deliveries));

@@ -43,6 +43,10 @@ final class BuiltHistory {
     return DeliveryFacts.compute(TestObjects.ORG, catalog, people, objects).changes();
   }
 
+  List<ModelObject> objects() {
+    return objects;
+  }
+
   List<ChangeFact> changes(Catalog catalog) {
     return changes(catalog, objects);
   }

@@ -1,5 +1,6 @@
 package dev.hookline.facts.history;
 
+import static dev.hookline.facts.history.BuiltHistory.sha;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -75,6 +76,32 @@ class DeliveryComputationTest {
       }
       assertThat(increments.continued()).isGreaterThan(50);
     }
+  }
+
+  @Test
+  void anAbbreviatedHashFindsACommitThatArrivesLater() {
+    BuiltHistory history = new BuiltHistory();
+    Increments increments = new Increments(Catalog.DEFAULT);
+    history.deploy(1, "production", sha(1).substring(0, 8));
+    increments.check(history.objects());
+
+    history.push("main", "", sha(1), "file");
+    increments.check(history.objects());
+  }
+
+  @Test
+  void aServiceThatStartsToDeployTakesItsChangesFromTheRepository() {
+    BuiltHistory history = new BuiltHistory();
+    Increments increments =
+        new Increments(
+            TestCatalogs.parse(
+                "services: {web: {repository: acme/shop, path: web, environment: prod-web}}"));
+    history.push("main", sha(0), sha(1), "web/file");
+    history.deploy(1, "production", sha(1));
+    increments.check(history.objects());
+
+    history.deploy(2, "prod-web", sha(1));
+    increments.check(history.objects());
   }
 
   /** Most objects arrive in order. Some are late, also without the others of their webhook. */
