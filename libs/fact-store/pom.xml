@@ -13,7 +13,6 @@
 
   <properties>
     <test.reruns>0</test.reruns>
-    <test.jvm.args>-Dhookline.facts.fineGrained=true</test.jvm.args>
   </properties>
 
   <dependencies>

@@ -11,10 +11,6 @@
   <artifactId>facts</artifactId>
   <description>The delivery rules: a pure function from objects and a catalog to facts.</description>
 
-  <properties>
-    <test.jvm.args>-Dhookline.facts.fineGrained=true</test.jvm.args>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>

@@ -17,11 +17,6 @@ import org.jspecify.annotations.Nullable;
  * its owner guards with {@link Keys}. It would not run again when any other state changes.
  */
 public final class Dataflow {
-  /**
-   * Makes each item and each value of a list a unit of its own. Tests set it, because in a small
-   * history a neighbour's lookups would hide a read that was not recorded.
-   */
-  static final boolean IS_FINE_GRAINED = Boolean.getBoolean("hookline.facts.fineGrained");
 
   /** The keys of some state. Its owner reports each read and each change. */
   public final class Keys {

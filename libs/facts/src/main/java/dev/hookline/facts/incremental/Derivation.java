@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 
 /**
  * Runs a rule for each item of a relation. The items are kept in chunks, and a chunk runs again as
- * a whole: a record of lookups for each single item would need much more memory.
+ * a whole: a record of lookups for each single item would need much more memory. The first chunks
+ * have one item each, so in a test no neighbour hides a read that was not recorded.
  *
  * @param <R> a result of the rule
  * @param <K> what is kept of a result
  */
 final class Derivation<T, R, K> {
-  private static final int CHUNK_SIZE = Dataflow.IS_FINE_GRAINED ? 1 : 64;
+  private static final int MAX_CHUNK_SIZE = 64;
 
   private final class Chunk {
     final List<T> items = new ArrayList<>();
@@ -71,7 +72,8 @@ final class Derivation<T, R, K> {
   }
 
   private void add(T item) {
-    if (chunks.isEmpty() || chunks.get(chunks.size() - 1).items.size() >= CHUNK_SIZE) {
+    int size = Math.min(MAX_CHUNK_SIZE, 1 + chunks.size() / MAX_CHUNK_SIZE);
+    if (chunks.isEmpty() || chunks.get(chunks.size() - 1).items.size() >= size) {
       chunks.add(new Chunk());
     }
     Chunk last = chunks.get(chunks.size() - 1);

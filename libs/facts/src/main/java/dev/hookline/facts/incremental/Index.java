@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * branch, it depends only on the values that it gets, and on their having the same neighbours.
  */
 public final class Index<K, V> {
-  private static final int MAX_SHORT_LIST = Dataflow.IS_FINE_GRAINED ? 1 : 16;
+  private static final int MAX_SHORT_LIST = 2;
 
   /** The values of a key that has had several values. */
   private final class Values extends AbstractList<V> implements RandomAccess {
