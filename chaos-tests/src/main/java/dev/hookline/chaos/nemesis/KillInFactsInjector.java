@@ -23,7 +23,8 @@ final class KillInFactsInjector implements FaultInjector {
 
   @Override
   public String inject() throws FaultHadNoEffectException, InterruptedException {
-    hold = stack.proxy(ChaosStack.WORKER_PROXY).hold(TABLE);
+    // A query may also have the table in its URL, as a bound value.
+    hold = stack.proxy(ChaosStack.WORKER_PROXY).hold("INSERT+INTO+" + TABLE);
     Await.until("an insert into " + TABLE, () -> hold.waitingCount(Duration.ofSeconds(15)) > 0);
     long pid = KillInjector.kill(stack.worker());
     String scopes = stack.sql().text(WRITING, "TSV").strip();
