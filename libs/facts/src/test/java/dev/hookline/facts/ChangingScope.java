@@ -23,6 +23,7 @@ public final class ChangingScope {
   private Map<ModelObject, ModelObject> known = Map.of();
   private @Nullable DeliveryComputation computation;
   private int continued;
+  private int published;
 
   public ChangingScope(String org) {
     this.org = org;
@@ -66,7 +67,13 @@ public final class ChangingScope {
     return continued;
   }
 
+  /** Returns how many rows all updates have made, also those that had not changed. */
+  public int published() {
+    return published;
+  }
+
   private Runnable add(Fact row) {
+    published++;
     Object handle = new Object();
     rows.put(handle, row);
     return () -> rows.remove(handle);

@@ -116,7 +116,7 @@ public final class PullRequests {
         .orElse(null);
   }
 
-  /** Returns the number that ends the subject of a commit; empty if there is none. */
+  /** Returns the pull request number at the end of a commit subject; empty if there is none. */
   private static String numberOf(Commit commit) {
     List<String> numbers = commit.mentions().pullRequestNumbers();
     String number = numbers.isEmpty() ? "" : numbers.get(numbers.size() - 1);

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.hookline.facts.ChangingScope;
 import dev.hookline.facts.Increments;
 import dev.hookline.facts.TestCatalogs;
 import dev.hookline.facts.TestObjects;
 import dev.hookline.facts.TestObjects.Delivery;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.history.RandomHistory.Team;
+import dev.hookline.facts.people.People;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
 import dev.hookline.model.ModelObject;
@@ -76,6 +78,26 @@ class DeliveryComputationTest {
       }
       assertThat(increments.continued()).isGreaterThan(50);
     }
+  }
+
+  @Test
+  void aDeployedPushMakesOnlyAFewRowsOfALongHistory() {
+    BuiltHistory history = new BuiltHistory();
+    ChangingScope scope = new ChangingScope(TestObjects.ORG);
+    People people = People.of(Catalog.DEFAULT, List.of(), List.of());
+    int commits = 2_000;
+    for (int i = 1; i <= commits; i++) {
+      history.push("main", sha(i - 1), sha(i), "file");
+      history.deploy(i, "production", sha(i));
+    }
+    scope.update(Catalog.DEFAULT, people, history.objects());
+    int before = scope.published();
+
+    history.push("main", sha(commits), sha(commits + 1), "file");
+    history.deploy(commits + 1, "production", sha(commits + 1));
+    scope.update(Catalog.DEFAULT, people, history.objects());
+
+    assertThat(scope.published() - before).isBetween(2, 50);
   }
 
   @Test
