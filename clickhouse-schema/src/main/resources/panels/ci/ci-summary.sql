@@ -1,10 +1,10 @@
 -- title: CI at a glance
 -- order: 400
 -- chart: value
--- about: Completed runs of CI workflows, each attempt on its own, compared with the previous period. The success rate leaves out cancelled and skipped runs.
+-- about: Completed CI runs, compared with the previous period. A run has one attempt, and one more for each re-run. The success rate leaves out attempts that were cancelled or skipped.
 WITH finished_at AS at, ifNull(conclusion, '') IN ('success', 'failure', 'timed_out', 'startup_failure') AS is_decided
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Workflow runs', 'runs', 'completed attempts', count()) AS runs,
     ('Success rate', 'success-rate', 'run',

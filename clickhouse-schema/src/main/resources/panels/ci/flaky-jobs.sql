@@ -1,7 +1,7 @@
 -- title: Flaky jobs
 -- order: 470
 -- chart: table
--- about: The jobs that failed and then passed on the same commit. Each links to its last such failure.
+-- about: Jobs that failed and then passed on the same commit. Each job links to its last such failure.
 SELECT job, workflow, repository, runs, flaky_failures, flaky_share, argMax(urls.url, version) AS url, all_rows
 FROM internal_job_urls AS urls
 JOIN

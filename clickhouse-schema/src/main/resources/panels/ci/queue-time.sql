@@ -2,7 +2,7 @@
 -- order: 430
 -- chart: line
 -- unit: time
--- about: How long completed runs waited for a runner while none of their jobs ran. It needs events about jobs.
+-- about: How long completed attempts waited for a runner. Only the time in which none of their jobs ran counts. This needs events about jobs.
 -- explains: queue-time
 SELECT p.period_start AS period_start, median_seconds, p90_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -2,7 +2,7 @@
 -- order: 420
 -- chart: line
 -- unit: time
--- about: How long successful runs had a running job. Without events about jobs, it includes the waits.
+-- about: How long successful attempts had a running job. Without events about jobs, this time includes the wait for a runner.
 -- explains: run-time
 SELECT p.period_start AS period_start, median_seconds, p90_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

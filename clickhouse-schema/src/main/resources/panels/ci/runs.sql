@@ -2,7 +2,7 @@
 -- order: 410
 -- chart: stacked
 -- unit: runs
--- about: Completed runs of CI workflows, each attempt on its own. Others were cancelled or skipped, for example. A service has all runs of its repositories.
+-- about: Completed attempts, by result. A run has one attempt, and one more for each re-run. "Others" were cancelled or skipped, for example. A service has all runs of its repositories.
 -- explains: runs
 SELECT p.period_start AS period_start, succeeded, failed, others
 FROM internal_periods(period = {period:String}, tz = {tz:String},

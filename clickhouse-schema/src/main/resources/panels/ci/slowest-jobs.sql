@@ -1,7 +1,7 @@
 -- title: Slowest jobs
 -- order: 450
 -- chart: table
--- about: The jobs that take longest when they pass. Each links to its slowest run.
+-- about: The jobs that take longest when they pass. Each job links to its slowest run.
 SELECT * FROM internal_longest_jobs(
     time = 'run', org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

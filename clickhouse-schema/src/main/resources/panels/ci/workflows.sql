@@ -1,7 +1,7 @@
 -- title: Workflows
 -- order: 440
 -- chart: table
--- about: The workflows with the most runs; here a re-run is not a further run. A flaky run has a failed attempt and a re-run that passed.
+-- about: The workflows with the most runs. A run has one attempt, and one more for each re-run. The success rate leaves out attempts that were cancelled or skipped. A run is flaky if an attempt failed and a re-run passed.
 -- explains: success-rate
 SELECT
     repo_name AS repository,

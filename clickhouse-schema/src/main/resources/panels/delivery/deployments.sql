@@ -2,7 +2,7 @@
 -- order: 140
 -- chart: stacked
 -- unit: deployments
--- about: Rollouts that reached production. A failed one then had an incident, a rollback, a revert, a hotfix or a failure status. A failure that nobody reports is not seen.
+-- about: Rollouts that reached production. A deployment has failed if an incident, a rollback, a revert, a hotfix or a failure status followed. Hookline cannot see a failure that nobody reports.
 -- explains: deployment-frequency
 SELECT period_start, deployments - failed_deployments AS no_known_failure, failed_deployments AS failed
 FROM internal_dora_metrics(

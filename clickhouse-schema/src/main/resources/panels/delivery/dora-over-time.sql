@@ -1,7 +1,7 @@
 -- title: DORA metrics over time
 -- order: 170
 -- chart: table
--- about: Deployments to production, the changes in them, their median lead time, and the known failures.
+-- about: Deployments, changes and failures in each period. Only deployments to production count. The lead time is the median of the changes in them.
 -- explains: lead-time
 WITH (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) > 0 AS knows_failures
 SELECT

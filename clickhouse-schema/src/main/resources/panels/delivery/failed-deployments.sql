@@ -1,7 +1,7 @@
 -- title: Failed deployments
 -- order: 160
 -- chart: table
--- about: Production deployments that are known to have needed intervention, with their incidents, the newest first. An incident that names no deployment is linked by time, to the last one before it.
+-- about: Deployments that needed intervention, the newest first. Only known failures in production are listed. If an incident names no deployment, it is linked to the last deployment before it.
 -- explains: change-failure-rate
 SELECT
     d.at AS deployed_at,

@@ -2,7 +2,7 @@
 -- order: 120
 -- chart: line
 -- unit: time
--- about: From the first commit of a change to its deployment. Changes that are not deployed yet are not in it.
+-- about: From a change's first commit to its deployment. A change counts only once it is deployed.
 -- explains: lead-time
 SELECT
     period_start,

@@ -1,7 +1,7 @@
 -- title: Merged, not yet live
 -- order: 115
 -- chart: table
--- about: Merged changes that no known production deployment of a service contains yet, the oldest first, regardless of the selected period. Reverted changes and services that never deployed are left out. Of several services, the one that has gone longest without a deployment gives the time.
+-- about: Changes that wait for a deployment now, the oldest first. No known production deployment contains them. The time range does not apply. Reverted changes and services that never deployed are left out. If a change waits for several services, the last deployment shown is the oldest of theirs.
 WITH (
     SELECT mapFromArrays(groupArray(service), groupArray(at))
     FROM (SELECT service, max(assumeNotNull(succeeded_at)) AS at FROM v_deployments WHERE org = {org:String} AND counted GROUP BY service)

@@ -2,7 +2,7 @@
 -- order: 520
 -- chart: line
 -- unit: time
--- about: From the creation of an issue to its last resolution. Issues that are still open are not in it.
+-- about: From an issue's creation to its last resolution. Open issues do not count.
 -- explains: issue-lead-time
 SELECT p.period_start AS period_start, median_seconds, p80_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -1,9 +1,9 @@
 -- title: Issues at a glance
 -- order: 500
 -- chart: value
--- about: Issues of GitHub, GitLab and Jira, compared with the previous period. The lead time leaves out sub-tasks, duplicates and issues closed as not planned.
+-- about: Issues, compared with the previous period. They come from GitHub, GitLab and Jira. The lead time leaves out sub-tasks, duplicates and issues closed as not planned.
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Created', 'issues:created', 'issues', countIf(NOT is_resolution)) AS created,
     ('Resolved', 'issues:resolved', 'issues', countIf(is_resolution)) AS resolved,

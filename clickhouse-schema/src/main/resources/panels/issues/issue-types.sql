@@ -1,7 +1,7 @@
 -- title: Issues by type
 -- order: 540
 -- chart: table
--- about: Resolved issues by type, how long they took, and how many had been reopened.
+-- about: Resolved issues by type, and how long they took. The table also shows how many had been reopened.
 -- explains: issue-lead-time
 SELECT
     ifNull(type, 'none') AS issue_type,

@@ -1,7 +1,7 @@
 -- title: Open bugs
 -- order: 550
 -- chart: table
--- about: Bugs that are open now, regardless of the selected period. A bug has the type or label bug, or another one that the catalog lists in issues.bugs.
+-- about: Bugs that are open now. The time range does not apply. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog.
 SELECT
     ifNull(priority, 'none') AS bug_priority,
     count() AS open,

@@ -2,7 +2,7 @@
 -- order: 530
 -- chart: bar
 -- unit: time
--- about: The median time that issues were in an unfinished status before they left it. Issues that are still in it do not count.
+-- about: The median time that issues spent in a status. A stay counts once the issue has left the status. Statuses that mean "done" are left out.
 -- explains: time-in-status
 SELECT
     from_name AS status,

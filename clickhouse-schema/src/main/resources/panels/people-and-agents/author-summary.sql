@@ -1,10 +1,10 @@
 -- title: Authors at a glance
 -- order: 300
 -- chart: value
--- about: Merged pull requests without promotions and backports, compared with the previous period. The assisted share is a lower bound: help is seen only if a commit message names the assistant, as in Co-authored-by.
+-- about: Merged pull requests, compared with the previous period. Promotions and backports are left out. Hookline sees an AI assistant only if a commit message names it, as in Co-authored-by. The true assisted share can be higher.
 WITH merged_at AS at
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Merged, with bots', 'authors', 'pull requests', count()) AS merged,
     ('AI-assisted, at least', 'authors:assisted', 'pull request',

@@ -2,7 +2,7 @@
 -- order: 310
 -- chart: stacked
 -- unit: merged pull requests
--- about: Merged pull requests by humans, by humans with an AI assistant, by coding agents such as Copilot, and by other bots. Assisted is a lower bound: it needs a commit message that names the assistant.
+-- about: Merged pull requests by kind of author. Agents are coding agents such as Copilot. A human's pull request is assisted if a commit message names an AI assistant. The true number of assisted pull requests can be higher.
 -- explains: authors
 SELECT p.period_start AS period_start, humans, assisted, agents, bots
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -1,7 +1,7 @@
 -- title: Review load
 -- order: 330
 -- chart: table
--- about: Submitted reviews by the team of the reviewer, and how many of its members reviewed. Reviewers without a team are left out.
+-- about: Submitted reviews by the reviewer's team. Reviewers without a team are left out.
 SELECT
     arrayJoin(teams) AS team,
     concat('team:', team) AS link,

@@ -2,7 +2,7 @@
 -- order: 260
 -- chart: line
 -- unit: share of merged pull requests
--- about: Merged pull requests that no other human reviewed or commented on before the merge. Those of bots do not count.
+-- about: The share of merges that no other human looked at. A review or a comment before the merge counts. Pull requests of bots are left out.
 -- explains: merged-without-review
 SELECT p.period_start AS period_start, without_review_share
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -1,9 +1,9 @@
 -- title: Pull requests at a glance
 -- order: 200
 -- chart: value
--- about: Pull requests without those of bots, compared with the previous period. Nights and weekends count.
+-- about: Pull requests, compared with the previous period. Pull requests of bots are left out. Nights and weekends count.
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Merged', 'pull-requests:merged', 'pull requests', countIf(is_merge)) AS merged,
     ('Time to first review', 'time-to-first-review', 'pull request',

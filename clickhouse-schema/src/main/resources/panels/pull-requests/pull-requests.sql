@@ -2,7 +2,7 @@
 -- order: 210
 -- chart: line
 -- unit: pull requests
--- about: Pull requests that were opened, merged, and closed without a merge. Those of bots do not count.
+-- about: Opened, merged, and closed without a merge. Pull requests of bots are left out.
 -- explains: pull-requests
 SELECT p.period_start AS period_start, opened, merged, closed_unmerged
 FROM internal_periods(period = {period:String}, tz = {tz:String},

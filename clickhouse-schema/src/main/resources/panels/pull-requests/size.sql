@@ -1,7 +1,7 @@
 -- title: Size of pull requests
 -- order: 270
 -- chart: table
--- about: Merged pull requests by the number of changed lines. The times are medians. Those of bots do not count.
+-- about: Merged pull requests by the number of changed lines. The times are medians. Pull requests of bots are left out.
 -- explains: time-to-merge
 SELECT
     ['up to 10', '11 to 100', '101 to 500', '501 to 1000', 'over 1000', 'unknown'][size] AS changed_lines,

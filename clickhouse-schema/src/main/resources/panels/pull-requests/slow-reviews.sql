@@ -1,7 +1,7 @@
 -- title: Longest waits for a review
 -- order: 240
 -- chart: table
--- about: The longest waits that a first review ended in this period. Nights and weekends count.
+-- about: The longest waits that ended with a first review. The review must be in the time range. Nights and weekends count.
 -- explains: time-to-first-review
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,

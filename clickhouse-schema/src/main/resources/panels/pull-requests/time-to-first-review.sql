@@ -2,7 +2,7 @@
 -- order: 220
 -- chart: line
 -- unit: time
--- about: From the moment a pull request is ready for review to the first review or comment by another human. Those that never got one are not in it.
+-- about: From ready for review to the first review. A review or a comment by another human ends the wait. Pull requests without either are left out.
 -- explains: time-to-first-review
 SELECT p.period_start AS period_start, median_seconds, p90_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -2,7 +2,7 @@
 -- order: 230
 -- chart: line
 -- unit: time
--- about: From the moment a pull request is ready for review to its merge.
+-- about: From ready for review to the merge.
 -- explains: time-to-merge
 SELECT p.period_start AS period_start, median_seconds, p90_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

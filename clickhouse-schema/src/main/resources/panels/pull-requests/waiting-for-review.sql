@@ -1,7 +1,7 @@
 -- title: Waiting for review
 -- order: 205
 -- chart: table
--- about: Open pull requests that are ready, and that no other human has reviewed or commented on since, the oldest first, regardless of the selected period. Nights and weekends count.
+-- about: Pull requests that wait now, the oldest first. They are ready for review, and no other human has reviewed or commented since. The time range does not apply. Nights and weekends count.
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
     concat('change:', change_key) AS link,

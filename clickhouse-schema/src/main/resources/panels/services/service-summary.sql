@@ -1,10 +1,10 @@
 -- title: Services at a glance
 -- order: 182
 -- chart: value
--- about: Successful rollouts to production, compared with the previous period.
+-- about: Rollouts to production, compared with the previous period. Only successful rollouts count.
 WITH (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) > 0 AS knows_failures
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Services that deployed', '', 'at least once', uniqExact(service)) AS deploying_services,
     ('Teams that shipped', '', 'with a deployment that counts for them', uniqExactArray(teams)) AS deploying_teams,

@@ -1,7 +1,7 @@
 -- title: Services
 -- order: 184
 -- chart: table
--- about: The DORA metrics of each service, by name, compared with the previous period. Time in review is the part of the lead time from ready for review to the merge. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or one made during a failure. A change of several services counts for each, with that service's lead time.
+-- about: The DORA metrics of each service. Each number is compared with the previous period. Time in review is the part of the lead time from ready for review to the merge. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or a deployment during a failure. A change of several services counts for each, with that service's lead time.
 WITH (SELECT groupArray(service) FROM internal_silent_clones(org = {org:String}, repo_id = {repo_id:UInt64})) AS silent_clones
 SELECT
     name AS service,
@@ -13,5 +13,5 @@ SELECT
 FROM internal_dora_groups(
     each = 'service', org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     period = {period:String}, tz = {tz:String},
-    before = {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')})),
+    before = {before:DateTime64(3, 'UTC')},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

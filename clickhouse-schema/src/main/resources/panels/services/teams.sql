@@ -1,7 +1,7 @@
 -- title: Teams
 -- order: 186
 -- chart: table
--- about: The DORA metrics of each team. A team has its members' changes and the deployments that shipped them, so one deployment can count for several teams. Teams do different work: compare each with its own past.
+-- about: The DORA metrics of each team. A team has its members' changes and the deployments that shipped them. One deployment can therefore count for several teams. Teams do different work, so compare each team with its own past.
 SELECT
     name AS team,
     * EXCEPT (name),
@@ -12,5 +12,5 @@ SELECT
 FROM internal_dora_groups(
     each = 'team', org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     period = {period:String}, tz = {tz:String},
-    before = {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')})),
+    before = {before:DateTime64(3, 'UTC')},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

@@ -1,7 +1,7 @@
 -- title: Audits
 -- order: 650
 -- chart: table
--- about: Whether the tables have each accepted event of all organisations once: the results of the worker's audits and of hookline audit, the newest first.
+-- about: Whether each accepted event is stored exactly once. An audit covers all organisations. The worker runs audits, and so does "hookline audit". The newest audit comes first.
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,

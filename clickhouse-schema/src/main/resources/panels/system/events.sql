@@ -2,7 +2,7 @@
 -- order: 610
 -- chart: bar
 -- unit: events
--- about: Events that were accepted and stored, each counted once however often it was delivered.
+-- about: This organisation's events, each counted once. An event that was delivered several times is stored once.
 -- explains: events
 SELECT p.period_start AS period_start, e.events AS events
 FROM internal_periods(period = {period:String}, tz = {tz:String},

@@ -1,7 +1,7 @@
 -- title: Rejected events
 -- order: 630
 -- chart: table
--- about: Accepted events that could not be read or counted, until they are replayed or dropped. Requests that the gateway refused are not stored.
+-- about: Events that arrived but could not be read or counted. They are listed until you replay or drop them. Requests that the gateway refused are not stored.
 SELECT
     source,
     event_type,

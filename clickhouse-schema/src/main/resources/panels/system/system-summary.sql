@@ -1,9 +1,9 @@
 -- title: Events at a glance
 -- order: 600
 -- chart: value
--- about: What has arrived, compared with the previous period.
+-- about: This organisation's events in the time range. Each number is compared with the previous period.
 SELECT
-    (at < {from:DateTime64(3, 'UTC')}) + (at < {from:DateTime64(3, 'UTC')} - toIntervalSecond(dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}))) AS age,
+    (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
     ('Accepted events', 'events', 'stored, each counted once', sumIf(events, NOT is_rejected)) AS accepted,
     ('Event types', '', 'that have arrived', uniqExactIf((source, event_type), NOT is_rejected)) AS event_types,

@@ -24,7 +24,9 @@ export function replace(old, created) {
   const focused = controls(old).indexOf(document.activeElement);
   const { scrollLeft = 0, scrollTop = 0 } = old.querySelector(".scroll") ?? {};
   old.replaceWith(created);
-  if (old.querySelector("[aria-pressed=true]")) created.querySelector("[aria-pressed]")?.click();
+  for (const state of ["aria-pressed", "aria-expanded"]) {
+    if (old.querySelector(`[${state}=true]`)) created.querySelector(`[${state}=false]`)?.click();
+  }
   created.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
   controls(created)[focused]?.focus({ preventScroll: true });
 }

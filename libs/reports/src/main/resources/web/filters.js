@@ -48,6 +48,14 @@ function mondayOf(day) {
   return addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 }
 
+/** Returns the last calendar month (1) or quarter (3) that has ended. */
+function lastMonths(count) {
+  const [year, month] = today().split("-").map(Number);
+  const end = month - 1 - ((month - 1) % count);
+  const firstDay = (index) => new Date(Date.UTC(year, index)).toISOString().slice(0, 10);
+  return { from: firstDay(end - count), to: firstDay(end), period: "" };
+}
+
 function ranges() {
   const monday = mondayOf(today());
   return {
@@ -55,7 +63,9 @@ function ranges() {
     "Last full week": { from: addDays(monday, -7), to: monday, period: "day" },
     "Last 14 days": { from: "14d", to: "", period: "day" },
     "Last 30 days": { from: "30d", to: "", period: "" },
+    "Last full month": lastMonths(1),
     "About 3 months": { from: "", to: "", period: "" }, // 90 days, and back to a Monday
+    "Last full quarter": lastMonths(3),
     "Last 365 days": { from: "365d", to: "", period: "month" },
   };
 }

@@ -14,12 +14,12 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   const shown = table && { ...table, rows: rowsWithData(table) };
   const explainLink =
     link && panel.explains && ((details) => link({ explain: panel.explains, ...details }));
+  const [caption, explainButton] = captionViews(panel, explainLink);
   const actions = element(
     "div",
     { class: "actions" },
     panel.chart !== "value" && shown?.rows.length > 0 && csvButton(shown, panel.title),
-    explainLink &&
-      element("a", { href: explainLink(), "aria-label": `Explain: ${panel.title}` }, "Explain"),
+    explainButton,
   );
   const card = element(
     "section",
@@ -31,7 +31,7 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
       note && element("span", { class: "tag" }, note),
       actions,
     ),
-    element("p", {}, panel.about),
+    caption,
     table?.warnings?.length > 0 && warningsView(table.warnings, link),
     table && noteViews(table),
   );
@@ -53,6 +53,28 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
     card.append(figure(panel, views, actions));
   }
   return card;
+}
+
+/** Returns the caption, which is the first sentence of `about`, and a button that shows the rest. */
+export function captionViews({ title, about }, explainLink) {
+  const [first, ...others] = about.split(/(?<=\.) /);
+  if (others.length === 0 && !explainLink) return [element("p", {}, first)];
+  const rest = element(
+    "span",
+    { class: "explanation", hidden: "" },
+    ` ${others.join(" ")} `,
+    explainLink && element("a", { href: explainLink() }, "List what is counted"),
+  );
+  const button = element(
+    "button",
+    { "aria-expanded": "false", "aria-label": `Explain: ${title}` },
+    "Explain",
+  );
+  button.addEventListener("click", () => {
+    button.ariaExpanded = rest.hidden;
+    rest.hidden = !rest.hidden;
+  });
+  return [element("p", {}, first, rest), button];
 }
 
 /** Lists the assumptions that could make the numbers wrong. Each leads to its place on Setup. */

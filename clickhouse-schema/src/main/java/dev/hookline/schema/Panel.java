@@ -31,10 +31,11 @@ import java.util.regex.Pattern;
  * @param title display name
  * @param chart the visualization
  * @param unit what the vertical axis counts, such as deployments; empty for tables and values
- * @param about a description of one or two sentences
+ * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
+ *     page shows the other sentences behind "Explain"
  * @param explains name of the {@link Explanation} for this panel's metric
- * @param sql one SELECT with the parameters org, repo_id, team, service, from, to, period and tz; 0
- *     and an empty string mean all
+ * @param sql one SELECT with the parameters org, repo_id, team, service, before, from, to, period
+ *     and tz. 0 and an empty string mean all. The previous period starts at before
  */
 public record Panel(
     String name,

@@ -42,6 +42,17 @@ class PanelsTest {
   }
 
   @Test
+  void everyCaptionFitsOnOneLine() {
+    assertThat(Panels.all().values())
+        .extracting(panel -> panel.about().split("(?<=\\.) ", 2)[0])
+        .allSatisfy(
+            caption ->
+                assertThat(caption)
+                    .as("the first sentence of about; move details into further sentences")
+                    .hasSizeLessThanOrEqualTo(60));
+  }
+
+  @Test
   void theyReadOnlyReadingViews() {
     Stream.concat(
             Panels.all().values().stream().map(Panel::sql),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -76,6 +77,33 @@ abstract class FilterChecks {
     browser.evaluate("history.back()");
     browser.awaitText("#scope", "(UTC)");
     browser.awaitTrue("document.forms.filters.tz.value === ''");
+  }
+
+  @Test
+  void theLastFullMonthAndQuarterHaveEndedInTheChosenZone() {
+    // It is still 31 December 2025 in UTC, and already 2026 in Auckland.
+    Map.of(
+            "UTC/Last full month", "1 Nov 2025 to 30 Nov 2025",
+            "UTC/Last full quarter", "1 Jul 2025 to 30 Sep 2025",
+            "Pacific/Auckland/Last full month", "1 Dec 2025 to 31 Dec 2025",
+            "Pacific/Auckland/Last full quarter", "1 Oct 2025 to 31 Dec 2025")
+        .forEach(
+            (choice, days) -> {
+              int slash = choice.lastIndexOf('/');
+              console.open("org=acme&page=issues&tz=" + choice.substring(0, slash));
+              browser.awaitTrue("document.forms.filters.range.length > 0");
+              browser.evaluate(
+                  """
+                  { Date = class extends Date {
+                      constructor(time = "2025-12-31T20:00:00Z") { super(time); }
+                    };
+                    const { range } = document.forms.filters;
+                    range.value = "%s";
+                    range.dispatchEvent(new Event("change", { bubbles: true })) }
+                  """
+                      .formatted(choice.substring(slash + 1)));
+              browser.awaitText("#scope", days);
+            });
   }
 
   @Test

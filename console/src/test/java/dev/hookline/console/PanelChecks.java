@@ -123,6 +123,26 @@ abstract class PanelChecks {
   }
 
   @Test
+  void explainShowsTheRestOfACaptionByKeyboardAlsoInTheReport(@TempDir Path directory)
+      throws IOException {
+    console.open("page=delivery");
+    explainLeadTime();
+    browser.click("#panel-lead-time .explanation a");
+    browser.awaitText("dialog[open] .total", ", the median of ");
+
+    openReport(directory, "acme");
+    explainLeadTime();
+  }
+
+  private void explainLeadTime() {
+    String caption = "document.querySelector('#panel-lead-time > p')?.innerText";
+    browser.awaitTrue(caption + "?.endsWith('to its deployment.')");
+    browser.evaluate("document.querySelector('#panel-lead-time [aria-expanded]').focus()");
+    browser.type(Keys.ENTER);
+    browser.awaitTrue(caption + ".includes('only once it is deployed')");
+  }
+
+  @Test
   void ratesHaveCountsAndAServiceHasBands() {
     console.open("page=delivery");
     assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a (day|week|month)");

@@ -41,6 +41,8 @@ class PanelsOfHistoryIT {
           "",
           "series",
           "",
+          "before",
+          "2025-11-11 00:00:00",
           "from",
           "2026-01-05 00:00:00",
           "to",
@@ -166,7 +168,9 @@ class PanelsOfHistoryIT {
   @Test
   void theDoraPanelHasTheTimeBeforeAndTheFirstEvent() {
     String sql = Panels.all().get("dora").sql();
-    List<List<String>> late = database.read(sql, with(ALL, "from", "2026-02-15 00:00:00"));
+    List<List<String>> late =
+        database.read(
+            sql, with(with(ALL, "before", "2026-02-01 00:00:00"), "from", "2026-02-15 00:00:00"));
     List<String> early =
         database
             .read(sql, with(with(ALL, "from", "2026-02-01 00:00:00"), "to", "2026-02-15 00:00:00"))

@@ -20,13 +20,14 @@ record DeploymentFrequency(double weeks, double previousWeeks, String suffix, bo
   static DeploymentFrequency of(PanelFilter filter, long firstEventSecond, Instant now) {
     long from = filter.from().getEpochSecond();
     long length = filter.to().getEpochSecond() - from;
+    long previousFrom = filter.previousFrom().getEpochSecond();
     long observedUntil = Math.min(from + length, now.getEpochSecond());
     double observed = (double) (observedUntil - Math.max(from, firstEventSecond));
     double seconds = Math.min((double) Math.max(length, 1), Math.max(WEEK, observed));
     double days = Math.ceil(seconds / DAY);
     return new DeploymentFrequency(
         seconds / WEEK,
-        firstEventSecond > from - length ? 0 : length / WEEK,
+        firstEventSecond > previousFrom ? 0 : (from - previousFrom) / WEEK,
         days < Math.round(length / DAY) ? " in " + Numbers.count(days) + " days" : "",
         observedUntil - firstEventSecond < WEEK);
   }

@@ -8,7 +8,7 @@ import dev.hookline.schema.ColumnUnit;
 import java.util.List;
 
 /**
- * One metric in the selected range, compared with the equally long previous range.
+ * One metric in the selected range, compared with the previous range.
  *
  * @param metric the text is the title. The value names the explanation, such as {@code issues} or
  *     {@code issues:created}, and is null if there is no explanation

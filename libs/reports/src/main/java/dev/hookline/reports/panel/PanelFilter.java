@@ -95,6 +95,21 @@ public record PanelFilter(
     return values.containsKey("at") ? filter.periodOf(parseTime("at", values, now, zone)) : filter;
   }
 
+  /**
+   * Returns the start of the previous period, which ends at {@code from}. It is as long as the
+   * range. If the range consists of whole calendar months, it has the same number of months.
+   */
+  public Instant previousFrom() {
+    LocalDate first = PeriodUnit.MONTH.firstDay(from, zone);
+    LocalDate end = PeriodUnit.MONTH.firstDay(to, zone);
+    boolean isWholeMonths =
+        first.atStartOfDay(zone).toInstant().equals(from)
+            && end.atStartOfDay(zone).toInstant().equals(to);
+    return isWholeMonths
+        ? first.minus(first.until(end)).atStartOfDay(zone).toInstant()
+        : from.minus(Duration.between(from, to));
+  }
+
   /** Drops the repository, the team or the service if the query has no parameter for it. */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");
@@ -171,6 +186,7 @@ public record PanelFilter(
         .bind("repo_id", repoId)
         .bind("team", team)
         .bind("service", service)
+        .bind("before", previousFrom())
         .bind("from", from)
         .bind("to", to)
         .bind("period", period.toString())

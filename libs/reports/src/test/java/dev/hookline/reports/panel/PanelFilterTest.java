@@ -42,6 +42,21 @@ class PanelFilterTest {
         .hasMessageStartingWith(message);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "from=2026-02-01 to=2026-03-01, 2026-01-01T00:00:00Z",
+    "from=2026-03-01 to=2026-04-01, 2026-02-01T00:00:00Z",
+    "from=2026-01-01 to=2026-04-01, 2025-10-01T00:00:00Z",
+    "from=2026-04-01 to=2026-05-01 tz=Europe/Berlin, 2026-02-28T23:00:00Z",
+    "from=2026-03-01 to=2026-03-31, 2026-01-30T00:00:00Z",
+    "from=2026-03-02 to=2026-04-01, 2026-01-31T00:00:00Z",
+    "from=7d, 2026-05-06T12:00:00Z"
+  })
+  void calendarMonthsAreComparedWithCalendarMonthsAndOtherRangesWithTheSameLength(
+      String given, Instant previousFrom) {
+    assertThat(parse(given).previousFrom()).isEqualTo(previousFrom);
+  }
+
   private static PanelFilter parse(String given) {
     Map<String, String> parameters =
         Stream.of(("org=acme " + given).split(" "))
