@@ -49,10 +49,11 @@ corrections:
   - {incident: SHOP-7, caused_by: none, why: The cloud provider was down}
   - {deployment: "813", service: checkout, counts: false, why: A test of the pipeline}
 
-# Services that share a repository, are deployed from another one, or have their incidents in Jira.
+# Services that have a team, share a repository, are deployed from another one, or have their incidents in Jira.
 services:
   checkout:
     repository: acme/shop
+    team: payments             # the team that owns it
     paths: [services/checkout/, libs/money/]
     tags: "checkout-v*"        # its tags and releases
     project: SHOP              # its Jira project

@@ -1,18 +1,18 @@
 # The services, people and teams of the simulated company. The demo applies this file if acme has no catalog.
 organisation: acme
 services:
-  web: {repository: acme/storefront, paths: [apps/web/], environment: production-web, project: SHOP}
-  cart: {repository: acme/storefront, paths: [apps/cart/, libs/pricing/], environment: production-cart, project: SHOP}
-  checkout: {repository: acme/storefront, paths: [apps/checkout/, libs/pricing/], environment: production-checkout, project: SHOP}
-  payments: {repository: acme/payments, project: PAY}
-  invoices: {repository: acme/invoices, project: INV}
-  fraud: {repository: acme/fraud, project: RISK}
-  search: {repository: acme/search, project: FIND}
-  products: {repository: acme/products, project: PIM}
-  recommendations: {repository: acme/recommendations}
-  shipping: {repository: acme/shipping, project: SHIP}
-  warehouse: {repository: acme/warehouse, project: WMS}
-  notifications: {repository: acme/notifications}
+  web: {team: shop, repository: acme/storefront, paths: [apps/web/], environment: production-web, project: SHOP}
+  cart: {team: shop, repository: acme/storefront, paths: [apps/cart/, libs/pricing/], environment: production-cart, project: SHOP}
+  checkout: {team: shop, repository: acme/storefront, paths: [apps/checkout/, libs/pricing/], environment: production-checkout, project: SHOP}
+  payments: {team: finance, repository: acme/payments, project: PAY}
+  invoices: {team: finance, repository: acme/invoices, project: INV}
+  fraud: {team: finance, repository: acme/fraud, project: RISK}
+  search: {team: discovery, repository: acme/search, project: FIND}
+  products: {team: discovery, repository: acme/products, project: PIM}
+  recommendations: {team: discovery, repository: acme/recommendations}
+  shipping: {team: logistics, repository: acme/shipping, project: SHIP}
+  warehouse: {team: logistics, repository: acme/warehouse, project: WMS}
+  notifications: {team: logistics, repository: acme/notifications}
 teams:
   shop: [maya, jonas, aisha, diego, hannah, kenji]
   finance: [priya, tomas, lena, omar, felix]

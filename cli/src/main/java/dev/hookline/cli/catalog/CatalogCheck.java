@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds names in a catalog that no event mentions. Such names are probably misspelt. */
 public final class CatalogCheck {
@@ -60,7 +61,26 @@ public final class CatalogCheck {
                   members.stream().filter(member -> !catalog.people().containsKey(member)).toList();
               checker.checkNames("teams." + name, accountMembers, accounts);
             });
+    checker.checkTeamsOfServices(catalog, teams);
     return checker.warnings;
+  }
+
+  /** Case matters: Payments and payments would be two teams. */
+  private void checkTeamsOfServices(Catalog catalog, Set<String> teamsWithMembers) {
+    Set<String> known = new TreeSet<>(teamsWithMembers);
+    known.addAll(catalog.teams().keySet());
+    for (Catalog.Service service : catalog.services()) {
+      if (!service.team().isEmpty() && !known.contains(service.team())) {
+        warnings.add(
+            "services.%s.team: no member of '%s' is known; %slist its members under teams"
+                .formatted(
+                    service.name(),
+                    service.team(),
+                    NearestName.of(service.team(), known)
+                        .map(nearest -> "write " + nearest + ", or ")
+                        .orElse("")));
+      }
+    }
   }
 
   private void checkNames(String path, Collection<String> names, Collection<String> known) {

@@ -259,6 +259,24 @@ class NumbersCommandsIT {
   }
 
   @Test
+  void anUnknownTeamOfAServiceIsReported() throws Exception {
+    Path file = home.resolve("owners.yaml");
+    Files.writeString(
+        file,
+        """
+        organisation: umbrella
+        teams: {core: [github:ada]}
+        services:
+          api: {repository: umbrella/api, team: core}
+          web: {repository: umbrella/web, team: Core}
+        """);
+
+    assertThat(run("catalog", "apply", file.toString(), "--dry-run").err())
+        .contains("services.web.team: no member of 'Core' is known; write core, or list its")
+        .doesNotContain("services.api.team");
+  }
+
+  @Test
   void aCorrectionWithoutAMatchIsReportedAndAnInvalidFileChangesNothing() throws Exception {
     Path file = home.resolve("corrections.yaml");
     String warning = "No incident has the id or key Q9.";

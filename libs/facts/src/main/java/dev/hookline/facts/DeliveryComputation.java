@@ -136,12 +136,22 @@ public final class DeliveryComputation {
     return Stream.concat(
         Stream.of(
             new ServiceFact(
-                org, service.name(), repository.source(), repository.id(), repository.name())),
+                org,
+                service.name(),
+                service.team(),
+                repository.source(),
+                repository.id(),
+                repository.name())),
         service.projects().stream()
             .flatMap(key -> directory.repositoryNames().projectsCalled(key).entrySet().stream())
             .map(
                 project ->
                     new ServiceFact(
-                        org, service.name(), "jira", project.getKey(), project.getValue())));
+                        org,
+                        service.name(),
+                        service.team(),
+                        "jira",
+                        project.getKey(),
+                        project.getValue())));
   }
 }

@@ -187,6 +187,7 @@ public record Catalog(
   /**
    * A service.
    *
+   * @param team the team that owns it
    * @param aliases its other names in PagerDuty, Jira components, labels and reports
    * @param repository where its code is, such as {@code acme/shop}
    * @param paths its directories, each ending in a slash; if empty, the whole repository
@@ -197,6 +198,7 @@ public record Catalog(
    */
   public record Service(
       String name,
+      String team,
       Patterns aliases,
       String repository,
       List<String> paths,
@@ -220,6 +222,7 @@ public record Catalog(
               : new DeployedFrom(currentName.apply(deployedFrom.repository()), deployedFrom.path());
       return new Service(
           name,
+          team,
           aliases,
           currentName.apply(repository),
           paths,

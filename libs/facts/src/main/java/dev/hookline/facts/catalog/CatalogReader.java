@@ -146,6 +146,7 @@ final class CatalogReader {
   private static Service service(String name, Section service) {
     service.allow(
         "repository",
+        "team",
         "path",
         "paths",
         "environment",
@@ -163,6 +164,7 @@ final class CatalogReader {
     Section manifests = service.section("deployed_from").allow("repository", "path");
     return new Service(
         name,
+        service.text("team"),
         service.patterns("aliases"),
         service.required("repository", REPOSITORY),
         paths.contains("") ? List.of() : paths,

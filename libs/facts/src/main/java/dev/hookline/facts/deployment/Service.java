@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** A unit of deployment: a service of the catalog, a group of services, or a whole repository. */
 public final class Service {
   private final String name;
+  private final String team;
   private final Set<String> names;
   private final List<String> projects;
   private final List<String> directories;
@@ -28,6 +29,7 @@ public final class Service {
   Service(String name, List<Catalog.Service> entries, Changes changes) {
     this.name = name;
     this.changes = changes;
+    this.team = commonTeam(entries.stream().map(Catalog.Service::team));
     this.names =
         Stream.concat(Stream.of(name), entries.stream().map(Catalog.Service::name))
             .map(ServiceDirectory::lower)
@@ -44,6 +46,17 @@ public final class Service {
   /** Returns its name. Services that are deployed together have the name of their repository. */
   public String name() {
     return name;
+  }
+
+  /** Returns the team that owns it; empty if there is none. */
+  public String team() {
+    return team;
+  }
+
+  /** Returns the team of several services; empty unless all of them have the same team. */
+  public static String commonTeam(Stream<String> teams) {
+    List<String> distinct = teams.distinct().toList();
+    return distinct.size() == 1 ? distinct.get(0) : "";
   }
 
   /** Returns whether it is, or includes, the service with this name. Ignores case. */
@@ -113,9 +126,9 @@ public final class Service {
     return (BitSet) covered.clone();
   }
 
-  /** Returns a value that is equal for two services with one name that cover the same paths. */
+  /** Returns a value that is equal for two services with the same name, team and paths. */
   public List<Object> outline() {
-    return List.of(name, directories, excluded.stream().map(Service::outline).toList());
+    return List.of(name, team, directories, excluded.stream().map(Service::outline).toList());
   }
 
   boolean covers(int changeIndex) {

@@ -56,9 +56,11 @@ class CatalogTest {
 
     assertThat(catalog.services())
         .containsExactly(
-            new Service("all", Patterns.NONE, "acme/site", List.of(), "", "", Patterns.NONE, null),
+            new Service(
+                "all", "", Patterns.NONE, "acme/site", List.of(), "", "", Patterns.NONE, null),
             new Service(
                 "orders",
+                "",
                 Patterns.NONE,
                 "acme/orders",
                 List.of("apps/orders/", "libs/money/"),
