@@ -2,8 +2,16 @@
 # Each part is optional. ./hookline catalog show --defaults prints the defaults.
 organisation: acme
 
-# Where its weekends are, for alerts and timelines. Without this part: UTC.
+# Without this part: UTC.
 timezone: Europe/Berlin
+
+# When a wait for a review counts as working time. Without this part: Monday to Friday, all day.
+working_hours:
+  days: [mon, tue, wed, thu, fri]
+  from: "09:00"
+  to: "17:30"
+  teams:                       # optional: what differs for a team
+    payments: {days: [sun, mon, tue, wed, thu], timezone: Asia/Jerusalem}
 
 # What counts as a deployment. Without this part: the deployment statuses of GitHub and GitLab.
 # Rules that name a repository replace the others there. Reports to the API always count.

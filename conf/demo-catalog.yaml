@@ -1,5 +1,6 @@
 # The services, people and teams of the simulated company. The demo applies this file if acme has no catalog.
 organisation: acme
+working_hours: {days: [mon, tue, wed, thu, fri], from: "08:00", to: "18:00", timezone: UTC}
 services:
   web: {team: shop, repository: acme/storefront, paths: [apps/web/], environment: production-web, project: SHOP}
   cart: {team: shop, repository: acme/storefront, paths: [apps/cart/, libs/pricing/], environment: production-cart, project: SHOP}

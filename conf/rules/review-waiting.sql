@@ -2,24 +2,16 @@
 -- to: team
 -- expire: 7d
 -- complete: true
--- text: {repo_name}#{number} has waited {days} working days for a review: {title} {url}
-WITH
-    toDateTime(assumeNotNull(ready_at), {timezone:String}) AS ready,
-    -- Days 6 and 7 are Saturday and Sunday. A wait that starts then is counted from Monday.
-    if(toDayOfWeek(ready) < 6, ready, toStartOfDay(addDays(ready, 8 - toDayOfWeek(ready)))) AS start
+-- text: {repo_name}#{number} has waited {days} working days for its first review: {title} {url}
 SELECT
     concat(source, '/pull_request:', toString(id)) AS subject,
     'no review for 2 days' AS cause,
-    -- Two working days from a Thursday or Friday have a weekend between them.
-    toTimeZone(addDays(start, if(toDayOfWeek(start) < 4, 2, 4)), 'UTC') AS at,
-    arrayCount(
-        day -> addDays(start, day) <= now() AND toDayOfWeek(addDays(start, day)) < 6,
-        range(1, least(greatest(dateDiff('day', start, now()), 0), 1000) + 2)) AS days,
+    -- Days off can make the message later than this time.
+    addDays(ready_at, 2) AS at,
+    intDiv(waiting_working_seconds, greatest(1, work_day_seconds)) AS days,
     repo_name,
     number,
     title,
     url
-FROM v_pull_requests
-WHERE org = {org:String} AND state = 'open' AND NOT draft AND author_kind <> 'bot' AND first_review_at IS NULL
-    AND ready_at IS NOT NULL AND at <= now()
-    AND toDayOfWeek(toTimeZone(now(), {timezone:String})) < 6
+FROM v_open_pull_requests(at = now())
+WHERE org = {org:String} AND author_kind <> 'bot' AND first_review_at IS NULL AND days >= 2 AND is_working_day

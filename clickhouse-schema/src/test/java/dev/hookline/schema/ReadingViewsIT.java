@@ -238,6 +238,7 @@ class ReadingViewsIT {
             Map.entry("tz", "'Asia/Kolkata'"),
             Map.entry("from", "'2026-03-01 18:30:00'"),
             Map.entry("to", "'2026-03-08 18:30:00'"),
+            Map.entry("at", "now()"),
             Map.entry("time", "'run'"));
     List<String> views =
         database.rows(
@@ -259,7 +260,7 @@ class ReadingViewsIT {
               words
                   .get(0)
                   .matches(
-                      "internal_(dora_(changes|deployments|groups)|ignored_reviews|longest_jobs|silent_clones)"));
+                      "v_open_pull_requests|internal_(dora_(changes|deployments|groups)|ignored_reviews|longest_jobs|silent_clones)"));
     }
   }
 }

@@ -52,7 +52,7 @@ final class ChangeRows {
           rows::add,
           change,
           mergedRow(change, row),
-          deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, deployedAt));
+          deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, row.hours(), deployedAt));
     } else if (!change.isOnlyRevert()) {
       add(
           rows::add,

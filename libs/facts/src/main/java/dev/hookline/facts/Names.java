@@ -1,5 +1,6 @@
 package dev.hookline.facts;
 
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.incremental.Lookups;
 import dev.hookline.facts.incremental.NameIndex;
@@ -31,6 +32,11 @@ public final class Names {
     people = newPeople;
     directory = newDirectory;
     return Lookups.changedBetween(earlier, indexes());
+  }
+
+  /** Returns the working hours of a pull request of these teams. */
+  WorkingHours hoursOf(List<String> teams) {
+    return directory.catalog().workingHours().hoursOf(teams);
   }
 
   People people() {

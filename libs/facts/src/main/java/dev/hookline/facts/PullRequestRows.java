@@ -1,5 +1,6 @@
 package dev.hookline.facts;
 
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.graph.PullRequestHistory;
@@ -55,6 +56,7 @@ final class PullRequestRows {
         change == null
             ? new ServiceLinks.Shipment(FirstDeployment.NONE, whyNotMerged(latest, author))
             : links.first(change, author.isBot());
+    WorkingHours hours = names.hoursOf(author.teams());
     return new PullRequestFact(
         org,
         repository,
@@ -81,7 +83,9 @@ final class PullRequestRows {
             times.reviews()),
         new PullRequestFact.DiffSize(latest.additions(), latest.deletions(), latest.changedFiles()),
         shipment.deployment(),
-        LeadTime.ofRequest(request, firstCommitAt, times, shipment.deployment().deployedAt()),
+        hours,
+        LeadTime.ofRequest(
+            request, firstCommitAt, times, hours, shipment.deployment().deployedAt()),
         shipment.whyNot() == null,
         shipment.whyNot());
   }

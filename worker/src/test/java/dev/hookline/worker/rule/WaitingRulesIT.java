@@ -132,7 +132,7 @@ class WaitingRulesIT extends RuleFixture {
     assertThat(table.rows("text"))
         .singleElement()
         .asString()
-        .matches("acme/shop#2 has waited \\d+ working days for a review.*");
+        .matches("acme/shop#2 has waited \\d+ working days for its first review.*");
   }
 
   /** Berlin's clocks go forward on Sunday, 29 March 2026. */

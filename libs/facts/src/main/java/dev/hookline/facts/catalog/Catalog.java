@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param agents accounts or logins of coding agents in lower case, beside the well-known agents
  * @param bots accounts or logins of bots in lower case, beside the bots that the provider or the
  *     login marks
- * @param timezone the time zone that decides when its weekends are; UTC if it is not set
+ * @param timezone the default time zone of the working hours; UTC if it is not set
  */
 public record Catalog(
     List<Rule> deployments,
@@ -40,7 +40,8 @@ public record Catalog(
     Map<String, List<String>> teams,
     List<String> agents,
     List<String> bots,
-    ZoneId timezone) {
+    ZoneId timezone,
+    WorkSchedule workingHours) {
 
   /** The catalog of an organisation that has applied none. */
   public static final Catalog DEFAULT = of(Map.of());
@@ -82,7 +83,8 @@ public record Catalog(
         teams,
         agents,
         bots,
-        timezone);
+        timezone,
+        workingHours);
   }
 
   /** Returns this catalog with each repository under the name that it has now. */
@@ -102,7 +104,8 @@ public record Catalog(
         teams,
         agents,
         bots,
-        timezone);
+        timezone,
+        workingHours);
   }
 
   /** Returns the rules that name this repository, or else the rules that name no repository. */

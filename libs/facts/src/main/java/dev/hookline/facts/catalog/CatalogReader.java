@@ -44,10 +44,12 @@ final class CatalogReader {
         "teams",
         "agents",
         "bots",
-        "timezone");
+        "timezone",
+        "working_hours");
     List<Rule> rules = root.sections("deployments").stream().map(CatalogReader::rule).toList();
     Section issues = root.section("issues").allow("dropped", "bugs");
     Section services = root.section("services");
+    ZoneId timezone = timezone(root, "UTC");
     return new Catalog(
         rules.isEmpty() ? List.of(Rule.DEFAULT) : rules,
         root.patterns("production", DEFAULTS),
@@ -67,14 +69,15 @@ final class CatalogReader {
         lists(root.section("teams"), Section::texts),
         root.lowerCase("agents"),
         root.lowerCase("bots"),
-        timezone(root));
+        timezone,
+        WorkSchedule.read(root.section("working_hours"), timezone));
   }
 
-  private static ZoneId timezone(Section root) {
-    String name = root.has("timezone") ? root.text("timezone") : "UTC";
+  static ZoneId timezone(Section section, String defaultName) {
+    String name = section.has("timezone") ? section.text("timezone") : defaultName;
     // Java also knows the zones of System V, which ClickHouse does not.
     if (!ZoneId.getAvailableZoneIds().contains(name) || name.startsWith("SystemV/")) {
-      throw root.error(
+      throw section.error(
           "timezone", "must be an IANA time zone, such as Europe/Berlin; got '" + name + "'");
     }
     return ZoneId.of(name);

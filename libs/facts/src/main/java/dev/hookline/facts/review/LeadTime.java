@@ -1,5 +1,6 @@
 package dev.hookline.facts.review;
 
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
@@ -21,7 +22,13 @@ public record LeadTime(
     @Nullable Long pickupSeconds,
     @Nullable Long reviewSeconds,
     @Nullable Long deploySeconds,
-    @Nullable Long leadSeconds) {
+    @Nullable Long leadSeconds,
+    Working working) {
+
+  /** The working time within {@code pickupSeconds} and {@code reviewSeconds}. */
+  public record Working(@Nullable Long pickupWorkingSeconds, @Nullable Long reviewWorkingSeconds) {
+    private static final Working UNKNOWN = new Working(null, null);
+  }
 
   /**
    * Returns the lead time of a direct commit, which waits for no review. A clone does not tell when
@@ -32,10 +39,15 @@ public record LeadTime(
     Instant startedAt = Timeline.min(Change.writtenAt(change.commits().get(0)), pushedAt);
     if (change.isFromClone()) {
       return new LeadTime(
-          null, null, null, null, deployedAt == null ? null : seconds(startedAt, deployedAt));
+          null,
+          null,
+          null,
+          null,
+          deployedAt == null ? null : seconds(startedAt, deployedAt),
+          Working.UNKNOWN);
     }
     Instant end = deployedAt == null ? pushedAt : Timeline.min(pushedAt, deployedAt);
-    return ofMerged(startedAt, end, 0, 0, deployedAt);
+    return ofMerged(startedAt, end, 0, 0, new Working(0L, 0L), deployedAt);
   }
 
   /** Returns the lead time of a pull request. It starts at the creation at the latest. */
@@ -43,6 +55,7 @@ public record LeadTime(
       PullRequestHistory request,
       @Nullable Instant firstCommitAt,
       ReviewTimes times,
+      WorkingHours hours,
       @Nullable Instant deployedAt) {
     Instant createdAt = request.latest().createdAt();
     Instant startedAt = firstCommitAt == null ? createdAt : Timeline.min(firstCommitAt, createdAt);
@@ -51,27 +64,44 @@ public record LeadTime(
     Instant reviewedAt = times.firstReviewAt();
     if (mergedAt != null) {
       Instant end = deployedAt == null ? mergedAt : Timeline.min(mergedAt, deployedAt);
-      long pickup = ready.secondsUntil(reviewedAt == null ? end : Timeline.min(reviewedAt, end));
-      return ofMerged(startedAt, end, pickup, ready.secondsUntil(end) - pickup, deployedAt);
+      Instant pickedUpAt = reviewedAt == null ? end : Timeline.min(reviewedAt, end);
+      long pickup = ready.secondsUntil(pickedUpAt);
+      long workingPickup = ready.workingSecondsUntil(pickedUpAt, hours);
+      Working working =
+          new Working(workingPickup, ready.workingSecondsUntil(end, hours) - workingPickup);
+      return ofMerged(
+          startedAt, end, pickup, ready.secondsUntil(end) - pickup, working, deployedAt);
     }
     if (reviewedAt != null) {
       long pickup = ready.secondsUntil(reviewedAt);
-      return new LeadTime(seconds(startedAt, reviewedAt) - pickup, pickup, null, null, null);
+      Working working = new Working(ready.workingSecondsUntil(reviewedAt, hours), null);
+      return new LeadTime(
+          seconds(startedAt, reviewedAt) - pickup, pickup, null, null, null, working);
     }
     Instant readyAt = ready.firstReadyAt();
     return new LeadTime(
-        readyAt == null ? null : seconds(startedAt, readyAt), null, null, null, null);
+        readyAt == null ? null : seconds(startedAt, readyAt),
+        null,
+        null,
+        null,
+        null,
+        Working.UNKNOWN);
   }
 
   private static LeadTime ofMerged(
-      Instant startedAt, Instant end, long pickup, long review, @Nullable Instant deployedAt) {
+      Instant startedAt,
+      Instant end,
+      long pickup,
+      long review,
+      Working working,
+      @Nullable Instant deployedAt) {
     long untilMerge = seconds(startedAt, end);
     long coding = untilMerge - pickup - review;
     if (deployedAt == null) {
-      return new LeadTime(coding, pickup, review, null, null);
+      return new LeadTime(coding, pickup, review, null, null, working);
     }
     long total = seconds(startedAt, deployedAt);
-    return new LeadTime(coding, pickup, review, total - untilMerge, total);
+    return new LeadTime(coding, pickup, review, total - untilMerge, total, working);
   }
 
   private static long seconds(Instant from, Instant until) {

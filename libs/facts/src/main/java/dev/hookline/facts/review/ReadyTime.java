@@ -1,5 +1,6 @@
 package dev.hookline.facts.review;
 
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.PullRequestChange;
@@ -56,6 +57,13 @@ public final class ReadyTime {
       }
     }
     return seconds;
+  }
+
+  /** Returns the part of {@link #secondsUntil} that is working time. */
+  long workingSecondsUntil(Instant at, WorkingHours hours) {
+    return spans.stream()
+        .mapToLong(span -> hours.secondsBetween(span.from(), Timeline.min(span.until(), at)))
+        .sum();
   }
 
   private static boolean wasOpenedAsDraft(PullRequestHistory request) {

@@ -1,5 +1,6 @@
 package dev.hookline.facts.row;
 
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.review.LeadTime;
 import java.time.Instant;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param authorId account that opened the pull request; null if the account was deleted
  * @param services all services that the pull request belongs to
  * @param issueKeys issues that the pull request names
+ * @param hours the working hours of its team, or else of the organisation
  * @param counted whether the lead time counts the pull request
  * @param whyNot the reason if it does not
  */
@@ -30,6 +32,7 @@ public record PullRequestFact(
     Reviews review,
     DiffSize size,
     FirstDeployment deployment,
+    WorkingHours hours,
     LeadTime leadTime,
     boolean counted,
     @Nullable String whyNot)

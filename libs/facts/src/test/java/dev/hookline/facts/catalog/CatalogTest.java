@@ -106,6 +106,13 @@ class CatalogTest {
           incidents: {match: all, types: [Bug]} | incidents.match is all, which needs both
           services: {a: {path: x}} | services.a.repository is missing
           services: {a: {repository: r, paths: [apps/*]}} | services.a.paths cannot hold a pattern
+          working_hours: {days: [monday]} | working_hours.days must list one or more of [mon,
+          working_hours: {days: []} | working_hours.days must list one or more of [mon,
+          working_hours: {from: 09:00} | working_hours.to is missing; set it to a time
+          working_hours: {from: 9, to: 17} | working_hours.from must be 00:00 to 24:00
+          working_hours: {from: 09:00, to: 24:30} | working_hours.to must be 00:00 to 24:00
+          working_hours: {from: 09:00, to: 09:00} | working_hours.to must differ from 'from'
+          working_hours: {teams: {a: {timezone: IST}}} | working_hours.teams.a.timezone must be an
           services: {a: } | services.a.repository is missing
           services: {a: {repository: r, path: x, paths: [z]}} | services.a.path cannot stand beside
           services: {a: {repository: r, deployed_from: {}}} | services.a.deployed_from.repository is

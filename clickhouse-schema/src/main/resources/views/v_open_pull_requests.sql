@@ -1,0 +1,28 @@
+-- Open pull requests that are ready for review, with how long each has waited until a time.
+--
+--   SELECT title, waiting_working_seconds FROM v_open_pull_requests(at = now()) WHERE org = 'acme'
+--
+-- It adds waiting_seconds, waiting_working_seconds and is_working_day to the columns of v_pull_requests.
+-- The working time follows WorkingHours.secondsBetween, but reads only the local clock at both ends. If the clocks
+-- change within working hours, an open wait is off by that hour. The wait is exact once it has ended.
+CREATE VIEW ${database}.v_open_pull_requests AS
+WITH
+    assumeNotNull(ready_at) AS wait_start,
+    -- Both ends of the wait, in local seconds from the start of work on the Monday before 1970.
+    arrayMap(
+        time -> toInt64(toDateTime(toString(time, if(work_timezone = '', 'UTC', toString(work_timezone))), 'UTC'))
+            - work_start_seconds + 3 * 86400,
+        [toDateTime(wait_start), toDateTime({at:DateTime})]) AS ends,
+    arrayMap(second -> intDiv(second, 86400) % 7, ends) AS weekdays,
+    arrayMap(
+        (second, weekday) ->
+            (intDiv(second, 7 * 86400) * bitCount(work_days) + bitCount(work_days % bitShiftLeft(1, weekday))) * work_day_seconds
+            + bitTest(work_days, weekday) * least(second % 86400, work_day_seconds),
+        ends, weekdays) AS worked
+SELECT
+    *,
+    greatest(0, dateDiff('second', wait_start, {at:DateTime})) AS waiting_seconds,
+    least(waiting_seconds, greatest(0, worked[2] - worked[1])) AS waiting_working_seconds,
+    toBool(bitTest(work_days, weekdays[2])) AS is_working_day
+FROM ${database}.v_pull_requests
+WHERE state = 'open' AND NOT draft AND ready_at IS NOT NULL;
