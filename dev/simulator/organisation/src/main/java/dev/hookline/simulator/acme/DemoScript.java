@@ -133,12 +133,12 @@ final class DemoScript {
         services.get(0).team.get(0));
   }
 
-  /** Freezes a service, so that some changes are merged but not live whenever the demo runs. */
+  /** Freezes a service for a stocktake, so that it is stalled on whichever day the demo runs. */
   private void scheduleFreeze() {
     AcmeService warehouse = company.service("warehouse");
     Instant from = morningOf(AcmeHistory.WEEKS - 1, 1);
     Instant until = morningOf(AcmeHistory.WEEKS + 1, 0);
-    scheduler.at(from, at -> warehouse.deployer.freezeUntil(until));
+    scheduler.at(from.minus(Duration.ofDays(7)), at -> warehouse.deployer.freezeUntil(until));
     scheduleTicket(
         from,
         "Story | Count stock by scanner, to go live after the stocktake | Add scanner counts to the stock sync",
