@@ -8,6 +8,7 @@ import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.cli.command.CompletionCommand;
 import dev.hookline.cli.command.EraseCommand;
 import dev.hookline.cli.command.ExplainCommand;
+import dev.hookline.cli.command.FindingsCommand;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.OutboxCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.ScopeType;
       ConnectCommand.class,
       ImportCommand.class,
       ReconcileCommand.class,
+      FindingsCommand.class,
       PanelCommand.class,
       ExplainCommand.class,
       WhereCommand.class,

@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.DestinationQueue;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
+ *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingStore}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code erasure} repeats the erasures on new rows ({@link ErasureTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
@@ -50,6 +52,9 @@ public final class Worker implements AutoCloseable {
 
   /** Without work, this task sends no query. */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
+
+  /** How often the task looks for findings that are an hour old. */
+  private static final Duration FINDINGS_INTERVAL = Duration.ofSeconds(30);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -78,6 +83,8 @@ public final class Worker implements AutoCloseable {
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, LARGE_FACTS_INTERVAL);
+      start(
+          "findings", () -> new FindingStore(config.requireWriter())::updateDue, FINDINGS_INTERVAL);
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
       start("erasure", () -> erasureTask(config), ErasureTask.INTERVAL);
     } else {

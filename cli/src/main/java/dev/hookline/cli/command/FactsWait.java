@@ -6,6 +6,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.Health;
+import dev.hookline.findings.FindingStore;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -54,6 +55,7 @@ final class FactsWait {
     }
     if (reading.includes(changedAt)) {
       terminal.print(reading.describe());
+      updateFindings(installation, reading);
     } else {
       terminal.print(
           "The metrics do not show this yet%s. %s %s"
@@ -63,5 +65,14 @@ final class FactsWait {
                   FactProgress.ADVICE));
     }
     reading.failures().forEach(failure -> terminal.log("warning: " + failure.line()));
+  }
+
+  /** The worker would do so only within an hour. */
+  private static void updateFindings(Installation installation, FactProgress.Reading reading) {
+    for (String org : reading.organisations().keySet()) {
+      installation
+          .writer()
+          .ifPresent(writer -> new FindingStore(writer).update(org, reading.now()));
+    }
   }
 }

@@ -12,6 +12,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.findings.FindingStore;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
@@ -81,7 +82,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
             .at("/data/0"));
   }
 
-  /** Waits until the facts include all objects that are stored now. */
+  /** Waits until the facts include all objects that are stored now, and updates the findings. */
   static void awaitFacts(Installation installation) {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();
@@ -90,6 +91,9 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
     if (!reading.includes(now)) {
       throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
     }
+    installation
+        .writer()
+        .ifPresent(writer -> new FindingStore(writer).update(Demo.ORG, reading.now()));
   }
 
   ObjectNode toJson() {

@@ -75,7 +75,7 @@ final class DemoText {
   static void invitation(Terminal terminal) {
     terminal.print("");
     terminal.print("One of acme's twelve services got slow some weeks ago. Which one, and why?");
-    terminal.print("  Start at the tab Services of the web page.");
+    terminal.print("  Open the web page, or run: " + COMMAND + " findings --org acme");
     terminal.print("Is the ticket " + AcmeHistory.TICKET + " live, and where did it wait?");
     terminal.print(
         "  Type it into the search box, or run: "

@@ -1,0 +1,161 @@
+package dev.hookline.cli.command;
+
+import static dev.hookline.cli.CliContext.COMMAND;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ControlCharacters;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.findings.FindingStore;
+import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.ParameterException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hookline findings}. */
+@Command(
+    name = "findings",
+    description = "Say what changed and since when: shifts, stalls, and flaky or starved jobs.",
+    footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."},
+    mixinStandardHelpOptions = true)
+public final class FindingsCommand implements Callable<Integer> {
+
+  private static final String FINDINGS =
+      """
+      SELECT * EXCEPT (org, computed_at) FROM v_findings
+      WHERE org = {org:String}
+        AND ({service:String} = '' OR has(services, {service:String}))
+        AND ({team:String} = '' OR has(teams, {team:String}))
+      ORDER BY position
+      """;
+
+  private static final String SERIES =
+      """
+      SELECT
+        (SELECT maxOrNull(computed_at) FROM findings WHERE org = {org:String}) AS computed_at,
+        countIf(verdict <> 'too little data') AS tested_series,
+        countIf(verdict = 'too little data') AS series_with_too_little_data
+      FROM internal_series
+      WHERE org = {org:String}
+        AND ({service:String} = '' OR (subject_kind, subject) = ('service', {service:String}))
+        AND ({team:String} = '' OR {service:String} <> '' OR (subject_kind, subject) = ('team', {team:String}))
+      """;
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Option(names = "--org", description = "The organisation. Optional if there is only one.")
+  private String org = "";
+
+  @Option(names = "--service", description = "Only the findings of this service.")
+  private String service = "";
+
+  @Option(names = "--team", description = "Only the findings of this team and its services.")
+  private String team = "";
+
+  @Option(names = "--refresh", description = "Compute them now. The worker does so once an hour.")
+  private boolean refresh;
+
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean json;
+
+  FindingsCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Installation installation = installationOption.load(context);
+    ClickHouseClient analyst = installation.analyst();
+    Terminal terminal = context.terminal(json);
+    org = validatedOrg(new KnownNames(analyst));
+    FactProgress.Reading facts = new FactProgress(analyst).read().of(org);
+    facts.warnings(/* withErrors= */ false).forEach(warning -> terminal.log("warning: " + warning));
+    if (refresh) {
+      new FindingStore(installation.requireWriter()).update(org, facts.now());
+    }
+    Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    analyst.forEachRow(Sql.of(SERIES).bindAll(filter), result::setAll);
+    ArrayNode findings = result.putArray("findings");
+    analyst.forEachRow(Sql.of(FINDINGS).bindAll(filter), findings::add);
+    findings.forEach(finding -> print(terminal, finding));
+    terminal.print(summary(result));
+    terminal.result(result);
+    return ExitCode.OK;
+  }
+
+  private String validatedOrg(KnownNames names) {
+    try {
+      if (!org.isEmpty()) {
+        KnownNames.validate("org", org, names.organisations());
+      }
+      Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
+      return PanelFilter.parse(filter, names, Instant.now()).org();
+    } catch (ParameterException e) {
+      throw HooklineException.error("--" + e.getMessage(), e);
+    }
+  }
+
+  private void print(Terminal terminal, JsonNode finding) {
+    String detail = finding.get("detail").asText();
+    terminal.print(ControlCharacters.toOneLine(finding.get("text").asText()));
+    if (!detail.isEmpty()) {
+      terminal.print("  " + ControlCharacters.toOneLine(detail));
+    }
+    terminal.print("  Rows: " + ControlCharacters.toOneLine(rowsCommand(finding)));
+    terminal.print("");
+  }
+
+  /** Returns the command that lists the rows behind a finding. */
+  private String rowsCommand(JsonNode finding) {
+    String from = " --from " + finding.get("since").asText().substring(0, "2026-01-01".length());
+    String command =
+        switch (finding.get("kind").asText()) {
+          case "stall" -> "panel not-yet-live";
+          case "flaky job" -> "panel flaky-jobs" + from;
+          case "starved job" -> "panel waiting-jobs" + from;
+          default -> "explain " + finding.get("metric").asText() + from;
+        };
+    String subject = finding.get("subject").asText();
+    String quoted =
+        subject.matches("[\\w./-]+") ? subject : "'" + subject.replace("'", "'\\''") + "'";
+    String filter =
+        switch (finding.get("subject_kind").asText()) {
+          case "service" -> " --service " + quoted;
+          case "team" -> " --team " + quoted;
+          case "repository" -> " --repo " + quoted;
+          default -> "";
+        };
+    return "%s %s --org %s%s".formatted(COMMAND, command, org, filter);
+  }
+
+  private static String summary(JsonNode result) {
+    if (result.get("computed_at").isNull()) {
+      return "The findings are not computed yet. Wait for the worker, or add --refresh.";
+    }
+    return "%s%s series were tested at %s, and %s have too little data to tell."
+        .formatted(
+            result.get("findings").isEmpty()
+                ? "Nothing was found, but a small shift can hide in noise. "
+                : "",
+            result.get("tested_series").asText(),
+            result.get("computed_at").asText().replaceFirst("T(.....).*", " $1 UTC"),
+            result.get("series_with_too_little_data").asText());
+  }
+}

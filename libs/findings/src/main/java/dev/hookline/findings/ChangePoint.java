@@ -1,0 +1,145 @@
+package dev.hookline.findings;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the week that splits the ranks of a series best. It is a pure function: the seed is fixed.
+ *
+ * <p>The statistic is that of Pettitt, "A non-parametric approach to the change-point problem"
+ * (Applied Statistics 28, 1979), divided by its standard deviation. The p-value comes from
+ * permuting whole weeks, because the items of a week share reviewers and deployments. Permuting
+ * stops early where the p-value is large (Besag and Clifford, "Sequential Monte Carlo p-values",
+ * Biometrika 78, 1991).
+ */
+final class ChangePoint {
+
+  /** With fewer weeks, even a perfect split is too likely by chance. */
+  private static final int MIN_ACTIVE_WEEKS = 10;
+
+  /** Minimum weeks and items on each side of a split. */
+  private static final int MIN_WEEKS = 3;
+
+  private static final int MIN_ITEMS = 6;
+  private static final int MIN_FAILURES = 5;
+
+  /** Permuting stops once this many permutations have split as well as the real order. */
+  private static final int MAX_EXCEEDANCES = 100;
+
+  private static final long SEED = 1979;
+
+  private final int items;
+
+  // These have an element for each week with items. Empty weeks say nothing about the order.
+  private final int[] weeks;
+  private final int[] counts;
+  private final double[] rankSums;
+
+  private ChangePoint(Series series) {
+    double[] sorted = series.items();
+    Arrays.sort(sorted);
+    items = sorted.length;
+    weeks = series.activeWeeks();
+    counts = Arrays.stream(weeks).map(week -> series.weeks().get(week).length).toArray();
+    rankSums =
+        Arrays.stream(weeks).mapToDouble(w -> rankSum(series.weeks().get(w), sorted)).toArray();
+  }
+
+  /**
+   * Tests a series.
+   *
+   * @param permutations the maximum number; the smallest p-value is its reciprocal
+   * @return empty if the series has too little data to tell
+   */
+  static Optional<Shift> test(Series series, int permutations) {
+    ChangePoint point = new ChangePoint(series);
+    boolean hasFewFailures =
+        series.measure() == Measure.FAILED && Arrays.stream(series.items()).sum() < MIN_FAILURES;
+    if (point.weeks.length < MIN_ACTIVE_WEEKS || point.items < 2 * MIN_ITEMS || hasFewFailures) {
+      return Optional.empty();
+    }
+    Split best = point.bestSplit(IntStream.range(0, point.weeks.length).toArray());
+    if (best.position() == 0) {
+      return Optional.empty();
+    }
+    int week = point.weeks[best.position() - 1] + 1;
+    return Optional.of(
+        new Shift(
+            series,
+            week,
+            point.pValue(best.score(), permutations),
+            series.value(0, week),
+            series.value(week, Series.WEEKS)));
+  }
+
+  /** A split after {@code position} weeks; 0 if no split has enough items on both sides. */
+  private record Split(int position, double score) {}
+
+  private Split bestSplit(int[] order) {
+    int bestPosition = 0;
+    double bestScore = -1;
+    double rankSum = 0;
+    int before = 0;
+    for (int position = 1; position <= order.length - MIN_WEEKS; position++) {
+      rankSum += rankSums[order[position - 1]];
+      before += counts[order[position - 1]];
+      double score = rankSum * rankSum / ((double) before * (items - before));
+      if (score > bestScore
+          && position >= MIN_WEEKS
+          && Math.min(before, items - before) >= MIN_ITEMS) {
+        bestPosition = position;
+        bestScore = score;
+      }
+    }
+    return new Split(bestPosition, bestScore);
+  }
+
+  private double pValue(double score, int permutations) {
+    SplittableRandom random = new SplittableRandom(SEED);
+    int[] order = IntStream.range(0, weeks.length).toArray();
+    // The real order is the first permutation.
+    int tried = 1;
+    int exceedances = 1;
+    for (; tried < permutations && exceedances < MAX_EXCEEDANCES; tried++) {
+      shuffle(order, random);
+      if (bestSplit(order).score() >= score) {
+        exceedances++;
+      }
+    }
+    return (double) exceedances / tried;
+  }
+
+  private static void shuffle(int[] order, SplittableRandom random) {
+    for (int i = order.length - 1; i > 0; i--) {
+      int other = random.nextInt(i + 1);
+      int swapped = order[i];
+      order[i] = order[other];
+      order[other] = swapped;
+    }
+  }
+
+  /** Sums ranks that are centred on 0. Equal values get their average rank. */
+  private static double rankSum(double[] values, double[] sorted) {
+    double sum = 0;
+    for (double value : values) {
+      sum += countBelow(sorted, value) + countBelow(sorted, Math.nextUp(value)) - sorted.length;
+    }
+    return sum / 2;
+  }
+
+  private static int countBelow(double[] sorted, double value) {
+    int low = 0;
+    int high = sorted.length;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (sorted[middle] < value) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+}

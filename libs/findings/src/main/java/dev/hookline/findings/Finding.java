@@ -1,0 +1,55 @@
+package dev.hookline.findings;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** A row of {@code v_findings}, which describes the components. */
+record Finding(
+    String kind,
+    Subject subject,
+    String metric,
+    boolean isWorse,
+    Instant since,
+    Values values,
+    Sentences sentences,
+    Chart chart) {
+
+  record Values(
+      Measure.Unit unit, @Nullable Double previous, double current, @Nullable Double pValue) {}
+
+  record Sentences(String text, String stage, String detail) {}
+
+  /** Has a value for each Monday; NaN if its week has none. */
+  record Chart(List<String> mondays, List<Double> values) {}
+
+  ObjectNode toJson() {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("kind", kind)
+            .put("subject_kind", subject.kind())
+            .put("subject", subject.name())
+            .put("repo_id", subject.repoId())
+            .put("metric", metric)
+            .put("is_worse", isWorse)
+            .put("since", FindingStore.timestamp(since))
+            .put("unit", values.unit().name().toLowerCase(Locale.ROOT))
+            .put("previous_value", values.previous())
+            .put("value", values.current())
+            .put("p_value", values.pValue())
+            .put("stage", sentences.stage())
+            .put("text", sentences.text())
+            .put("detail", sentences.detail());
+    subject.services().forEach(json.putArray("services")::add);
+    subject.teams().forEach(json.putArray("teams")::add);
+    chart.mondays().forEach(json.putArray("weeks")::add);
+    ArrayNode weeklyValues = json.putArray("weekly_values");
+    chart.values().forEach(value -> weeklyValues.add(value.isNaN() ? null : value));
+    return json;
+  }
+}

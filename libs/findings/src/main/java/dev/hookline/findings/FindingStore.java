@@ -1,0 +1,116 @@
+package dev.hookline.findings;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.FactProgress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Computes findings from the facts, and stores them for {@code v_findings}. A computation is one
+ * row, and the newest wins. So it may be killed or repeated, and several may run at once. Every
+ * method throws a {@link dev.hookline.clients.clickhouse.ClickHouseException} if a query fails.
+ *
+ * @param clickhouse the writer's client
+ */
+public record FindingStore(ClickHouseClient clickhouse) {
+
+  /** The worker computes an organisation's findings again after this time. */
+  public static final Duration MAX_AGE = Duration.ofHours(1);
+
+  private static final DateTimeFormatter TIMESTAMP =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+  private static final Sql TIMEZONE =
+      Sql.of("SELECT timezone FROM internal_timezones WHERE org = {org:String}");
+
+  private static final Sql CURRENT =
+      Sql.of("SELECT DISTINCT org FROM findings WHERE computed_at > {since:DateTime64(3, 'UTC')}");
+
+  /**
+   * Updates each organisation whose findings are older than {@link #MAX_AGE}. An organisation whose
+   * facts are behind must wait, because half of a history can look like a shift. If one
+   * organisation fails, the others are still updated.
+   */
+  public void updateDue() {
+    FactProgress.Reading facts = new FactProgress(clickhouse).read();
+    List<String> due = new ArrayList<>(facts.organisations().keySet());
+    due.removeAll(facts.behind());
+    due.removeAll(clickhouse.strings(CURRENT.bind("since", facts.now().minus(MAX_AGE))));
+    RuntimeException failure = null;
+    for (String org : due) {
+      try {
+        update(org, facts.now());
+      } catch (RuntimeException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /**
+   * Replaces the findings of one organisation.
+   *
+   * @param now the end of the weeks that are tested, on ClickHouse's clock
+   */
+  public void update(String org, Instant now) {
+    String zone = clickhouse.strings(TIMEZONE.bind("org", org)).stream().findAny().orElse("UTC");
+    Weeks weeks = new Weeks(org, now, ZoneId.of(zone));
+    FindingReader reader = new FindingReader(clickhouse, weeks);
+    ShiftFindings shifts = new ShiftFindings(reader.histories(), weeks);
+    ObjectNode row = JsonNodeFactory.instance.objectNode();
+    row.put("org", org).put("computed_at", timestamp(now));
+    ArrayNode findings = row.putArray("findings");
+    byImportance(shifts.findings, reader.stalls(), reader.jobs())
+        .forEach(finding -> findings.add(finding.toJson()));
+    ArrayNode series = row.putArray("series");
+    for (ShiftFindings.Verdict verdict : shifts.verdicts) {
+      series
+          .addObject()
+          .put("subject_kind", verdict.subject().kind())
+          .put("subject", verdict.subject().name())
+          .put("metric", verdict.metric())
+          .put("verdict", verdict.verdict())
+          .put("items", verdict.items());
+    }
+    clickhouse.insert("findings", "JSONEachRow", row.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /**
+   * Puts one shift for the worse of each service first, and then the stalls. The other shifts often
+   * repeat these, so they follow. Shifts for the better come last.
+   */
+  private static List<Finding> byImportance(
+      List<Finding> shifts, List<Finding> stalls, List<Finding> jobs) {
+    Set<Subject> seen = new HashSet<>();
+    List<Finding> leading = new ArrayList<>();
+    List<Finding> further = new ArrayList<>();
+    for (Finding shift : shifts) {
+      boolean isService = shift.subject().kind().equals(Subject.SERVICE);
+      (shift.isWorse() && isService && seen.add(shift.subject()) ? leading : further).add(shift);
+    }
+    leading.sort(Comparator.comparing(shift -> shift.values().pValue()));
+    List<Finding> ordered = new ArrayList<>();
+    List.of(leading, stalls, further, jobs).forEach(ordered::addAll);
+    ordered.sort(Comparator.comparing(finding -> !finding.isWorse()));
+    return ordered;
+  }
+
+  static String timestamp(Instant time) {
+    return TIMESTAMP.format(time);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.hookline.findings;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * The items of one measure in the last {@link #WEEKS} weeks. An item belongs to the week in which
+ * it ends.
+ *
+ * @param weeks the items of each week, oldest week first; the last week is still running
+ */
+record Series(Measure measure, List<double[]> weeks) {
+
+  static final int WEEKS = 26;
+
+  /** Returns a series without items, whose weeks can be set. */
+  static Series empty(Measure measure) {
+    return new Series(measure, new ArrayList<>(Collections.nCopies(WEEKS, new double[0])));
+  }
+
+  /** Returns the items from the week {@code from} until before the week {@code to}. */
+  double[] items(int from, int to) {
+    return weeks.subList(from, to).stream().flatMapToDouble(Arrays::stream).toArray();
+  }
+
+  double[] items() {
+    return items(0, WEEKS);
+  }
+
+  /** Returns the median or mean of the same weeks as {@link #items(int, int)}; NaN if empty. */
+  double value(int from, int to) {
+    return measure.summarize(items(from, to));
+  }
+
+  /** Returns the weeks that have an item, ascending. */
+  int[] activeWeeks() {
+    return IntStream.range(0, WEEKS).filter(week -> weeks.get(week).length > 0).toArray();
+  }
+
+  Series map(DoubleUnaryOperator function) {
+    return new Series(
+        measure, weeks.stream().map(week -> Arrays.stream(week).map(function).toArray()).toList());
+  }
+
+  /** Returns the number of items in each week between two weeks. Both are left out. */
+  Series countBetween(int after, int before) {
+    return new Series(
+        measure,
+        IntStream.range(0, WEEKS)
+            .mapToObj(
+                week ->
+                    week > after && week < before
+                        ? new double[] {weeks.get(week).length}
+                        : new double[0])
+            .toList());
+  }
+}

@@ -1,0 +1,39 @@
+package dev.hookline.findings;
+
+/**
+ * The week that splits a series best. {@link ShiftDetector} decides whether it is a finding.
+ *
+ * @param week index of the first week after the split
+ * @param pValue the share of shuffled series that split at least as well
+ * @param previous the median or mean before that week
+ * @param current the same from that week on
+ */
+record Shift(Series series, int week, double pValue, double previous, double current) {
+
+  private static final double MIN_RATIO = 1.5;
+
+  /** A wait that doubles from one minute to two matters to nobody. */
+  private static final double MIN_SECONDS = 300;
+
+  boolean hasGrown() {
+    return current > previous;
+  }
+
+  /** Returns whether the difference is large enough to matter. */
+  boolean isLarge() {
+    return isFarFromPrevious(current);
+  }
+
+  /** Returns whether a value is far from the previous one, in the direction of this shift. */
+  boolean isFarFromPrevious(double value) {
+    double high = hasGrown() ? value : previous;
+    double low = hasGrown() ? previous : value;
+    double minDifference = series.measure().unit == Measure.Unit.SECONDS ? MIN_SECONDS : 0;
+    return high >= MIN_RATIO * low && high - low > minDifference;
+  }
+
+  /** Returns both values, such as {@code 6 d instead of 1 d}. */
+  String comparison() {
+    return series.measure().format(current) + " instead of " + series.measure().format(previous);
+  }
+}

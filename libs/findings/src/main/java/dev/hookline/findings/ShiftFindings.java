@@ -1,0 +1,144 @@
+package dev.hookline.findings;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Tests four series of each subject, and puts the shifts into words. It is a pure function. */
+final class ShiftFindings {
+
+  /** The metrics that are tested, each with the name of its explanation and its sentence. */
+  enum Tested {
+    LEAD_TIME(Measure.LEAD_TIME, "lead-time", "changes of %s take %s to go live"),
+    FAILURES(Measure.FAILED, "change-failure-rate", "deployments of %s fail at a rate of %s"),
+    FIRST_REVIEW(
+        Measure.FIRST_REVIEW,
+        "time-to-first-review",
+        "pull requests of %s wait %s for the first review, in working time"),
+    DEPLOYMENTS(Measure.DEPLOYMENTS, "deployment-frequency", "%s has %s deployments a week");
+
+    final Measure measure;
+    final String metric;
+    final String sentence;
+
+    Tested(Measure measure, String metric, String sentence) {
+      this.measure = measure;
+      this.metric = metric;
+      this.sentence = sentence;
+    }
+  }
+
+  /** A row of {@code internal_series}. */
+  record Verdict(Subject subject, String metric, String verdict, int items) {}
+
+  /** The parts of the lead time. */
+  private enum Stage {
+    CODING("The time for coding"),
+    PICKUP("The wait for the first review"),
+    REVIEW("The time from the first review to the merge"),
+    DEPLOY("The wait for the deployment");
+
+    final String label;
+
+    Stage(String label) {
+      this.label = label;
+    }
+  }
+
+  private record Key(Subject subject, Tested tested) {}
+
+  private static final int RECENT_WEEKS = 4;
+  private static final int MIN_RECENT_ITEMS = 3;
+
+  final List<Finding> findings = new ArrayList<>();
+  final List<Verdict> verdicts = new ArrayList<>();
+
+  private final Weeks weeks;
+
+  ShiftFindings(List<SubjectHistory> histories, Weeks weeks) {
+    this.weeks = weeks;
+    Map<Key, Series> allSeries = new LinkedHashMap<>();
+    for (SubjectHistory history : histories) {
+      for (Tested tested : Tested.values()) {
+        allSeries.put(new Key(history.subject(), tested), history.series(tested.measure));
+      }
+    }
+    ShiftDetector.Result<Key> result = ShiftDetector.detect(allSeries);
+    for (SubjectHistory history : histories) {
+      for (Tested tested : Tested.values()) {
+        Key key = new Key(history.subject(), tested);
+        Optional<Shift> shift = result.shift(key);
+        shift.ifPresent(found -> findings.add(finding(history, tested, found)));
+        String otherwise = result.tested().containsKey(key) ? "no shift" : "too little data";
+        int items = history.items(tested.measure).items().length;
+        verdicts.add(
+            new Verdict(
+                key.subject(), tested.metric, shift.isPresent() ? "shift" : otherwise, items));
+      }
+    }
+  }
+
+  private Finding finding(SubjectHistory history, Tested tested, Shift shift) {
+    Optional<Stage> stage = tested == Tested.LEAD_TIME ? stage(history, shift) : Optional.empty();
+    List<String> details = new ArrayList<>();
+    stage.ifPresent(
+        part -> details.add(part.label + (shift.hasGrown() ? " grew most." : " shrank most.")));
+    Coincidences.describe(history, shift).ifPresent(details::add);
+    describeReturn(shift).ifPresent(details::add);
+    String text =
+        "Since the week of %s, %s."
+            .formatted(
+                weeks.day(weeks.start(shift.week())),
+                tested.sentence.formatted(history.subject().label(), shift.comparison()));
+    return new Finding(
+        "shift",
+        history.subject(),
+        tested.metric,
+        shift.hasGrown() != (tested == Tested.DEPLOYMENTS),
+        weeks.start(shift.week()),
+        new Finding.Values(tested.measure.unit, shift.previous(), shift.current(), shift.pValue()),
+        new Finding.Sentences(
+            text,
+            stage.map(part -> part.name().toLowerCase(Locale.ROOT)).orElse(""),
+            String.join(" ", details)),
+        new Finding.Chart(
+            weeks.mondaysFrom(0),
+            IntStream.range(0, Series.WEEKS)
+                .mapToObj(week -> shift.series().value(week, week + 1))
+                .toList()));
+  }
+
+  /** Returns the part whose median moved most, if it accounts for a quarter of the shift. */
+  private static Optional<Stage> stage(SubjectHistory history, Shift shift) {
+    Map<Stage, Double> shares = new LinkedHashMap<>();
+    for (Stage stage : Stage.values()) {
+      Series part = history.series(Measure.valueOf(stage.name()));
+      double growth = part.value(shift.week(), Series.WEEKS) - part.value(0, shift.week());
+      shares.put(stage, growth / (shift.current() - shift.previous()));
+    }
+    return shares.keySet().stream()
+        .filter(stage -> shares.get(stage) >= 0.25)
+        .max(Comparator.comparing(shares::get));
+  }
+
+  /** The test finds one shift. If that has ended, the sentence must not hide it. */
+  private static Optional<String> describeReturn(Shift shift) {
+    Measure measure = shift.series().measure();
+    int from = Series.WEEKS - RECENT_WEEKS;
+    double[] recent = shift.series().items(from, Series.WEEKS);
+    double value = measure.summarize(recent);
+    if (from <= shift.week()
+        || recent.length < MIN_RECENT_ITEMS
+        || shift.isFarFromPrevious(value)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "It may be over: in the last %d weeks it was %s."
+            .formatted(RECENT_WEEKS, measure.format(value)));
+  }
+}

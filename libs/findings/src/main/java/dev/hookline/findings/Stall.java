@@ -1,0 +1,77 @@
+package dev.hookline.findings;
+
+import dev.hookline.clients.Numbers;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A service with changes that wait. Only finished changes have a lead time, so no shift shows that
+ * it has stopped deploying. The times are in seconds since 1970.
+ *
+ * @param deployments its deployments in the 26 weeks up to its last one, ascending
+ * @param waiting the number of merged changes that it has not deployed
+ * @param oldestMerge when the first of them was merged
+ * @param knownUntil until when a deployment would be known
+ */
+record Stall(Subject service, long[] deployments, long waiting, long oldestMerge, long knownUntil) {
+
+  private static final int MIN_GAPS = 5;
+  private static final int MIN_RATIO = 3;
+
+  /**
+   * Returns a finding if the running gap is the longest, and over three times the median. A change
+   * must have waited for longer than the median: a quiet service is not stalled by its next merge.
+   */
+  Optional<Finding> finding(Weeks weeks) {
+    if (deployments.length <= MIN_GAPS) {
+      return Optional.empty();
+    }
+    double[] gaps =
+        IntStream.range(1, deployments.length)
+            .mapToDouble(i -> (double) (deployments[i] - deployments[i - 1]))
+            .toArray();
+    double usual = Measure.DEPLOY.summarize(gaps);
+    double longest = Arrays.stream(gaps).max().orElseThrow();
+    Instant last = Instant.ofEpochSecond(deployments[deployments.length - 1]);
+    double gap = (double) (knownUntil - last.getEpochSecond());
+    if (gap <= Math.max(longest, MIN_RATIO * usual) || knownUntil - oldestMerge <= usual) {
+      return Optional.empty();
+    }
+    String text =
+        "Since %s, %s has not deployed, and %s."
+            .formatted(
+                weeks.day(last),
+                service.label(),
+                waiting == 1
+                    ? "1 change waits"
+                    : Numbers.count((double) waiting) + " changes wait");
+    String detail =
+        "That is %s. It usually deploys every %s, and its longest gap was %s."
+            .formatted(Numbers.duration(gap), Numbers.duration(usual), Numbers.duration(longest));
+    return Optional.of(
+        new Finding(
+            "stall",
+            service,
+            "deployment-frequency",
+            /* isWorse= */ true,
+            last,
+            new Finding.Values(Measure.Unit.SECONDS, usual, gap, null),
+            new Finding.Sentences(text, "", detail),
+            chart(weeks)));
+  }
+
+  /** Counts the deployments of each week. */
+  private Finding.Chart chart(Weeks weeks) {
+    return new Finding.Chart(
+        weeks.mondaysFrom(0),
+        IntStream.range(0, Series.WEEKS)
+            .mapToObj(week -> countBefore(weeks.start(week + 1)) - countBefore(weeks.start(week)))
+            .toList());
+  }
+
+  private double countBefore(Instant time) {
+    return (double) Arrays.stream(deployments).filter(at -> at < time.getEpochSecond()).count();
+  }
+}

@@ -1,0 +1,58 @@
+package dev.hookline.findings;
+
+import dev.hookline.clients.clickhouse.Sql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * The {@link Series#WEEKS} weeks of an organisation that end with the running one. A week starts on
+ * Monday in the catalog's time zone, and the oldest has the index 0.
+ */
+record Weeks(String org, Instant now, ZoneId zone) {
+
+  private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM", Locale.UK);
+
+  LocalDate monday(int week) {
+    return LocalDate.ofInstant(now, zone)
+        .with(DayOfWeek.MONDAY)
+        .minusWeeks(Series.WEEKS - 1 - week);
+  }
+
+  Instant start(int week) {
+    return monday(week).atStartOfDay(zone).toInstant();
+  }
+
+  /** Returns the Mondays from this week on, as ISO dates. */
+  List<String> mondaysFrom(int week) {
+    return IntStream.range(week, Series.WEEKS).mapToObj(i -> monday(i).toString()).toList();
+  }
+
+  /** Formats a day, such as {@code 12 October}. */
+  String day(Instant time) {
+    return DAY.format(time.atZone(zone));
+  }
+
+  /** Returns the query in a file of this package, with org, tz, now, and from as given. */
+  Sql query(String file, int fromWeek) {
+    try (InputStream text = Objects.requireNonNull(Weeks.class.getResourceAsStream(file), file)) {
+      return Sql.of(new String(text.readAllBytes(), StandardCharsets.UTF_8))
+          .bind("org", org)
+          .bind("tz", zone.getId())
+          .bind("from", start(fromWeek))
+          .bind("now", now);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
