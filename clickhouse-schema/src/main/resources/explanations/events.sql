@@ -1,7 +1,7 @@
--- title: Accepted events
+-- title: Stored events
 -- unit: number
 -- total: sum
--- about: Events that were accepted and stored, by hour and type.
+-- about: Events that were stored, by hour and type.
 SELECT
     hour AS at,
     source AS object,

@@ -1,7 +1,7 @@
 -- title: Queue time
 -- unit: seconds
 -- total: median
--- about: How long completed workflow runs waited for a runner while none of their jobs ran.
+-- about: How long completed attempts of workflow runs waited for a runner while none of their jobs ran.
 SELECT
     ifNull(finished_at, started_at) AS at,
     concat(repo_name, ' ', workflow) AS object,

@@ -1,7 +1,7 @@
--- title: Time of a workflow run
+-- title: Time of a run
 -- unit: seconds
 -- total: median
--- about: How long successful workflow runs had a running job. Without events about jobs, it includes the waits.
+-- about: How long successful attempts of workflow runs had a running job. Without events about jobs, it includes the waits.
 SELECT
     ifNull(finished_at, started_at) AS at,
     concat(repo_name, ' ', workflow) AS object,

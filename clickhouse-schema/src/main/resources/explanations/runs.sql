@@ -1,7 +1,7 @@
--- title: Workflow runs
+-- title: Run attempts
 -- unit: number
 -- total: sum
--- about: Completed workflow runs, each attempt on its own.
+-- about: Completed attempts of workflow runs. A run has one attempt, and one more for each re-run.
 SELECT
     finished_at AS at,
     concat(repo_name, ' ', workflow) AS object,

@@ -2,7 +2,7 @@
 -- unit: share
 -- total: mean
 -- value: succeeded
--- about: Share of the completed workflow runs that succeeded, each attempt on its own.
+-- about: Share of the completed attempts that succeeded. A workflow run has one attempt, and one more for each re-run.
 SELECT
     ifNull(finished_at, started_at) AS at,
     concat(repo_name, ' ', workflow) AS object,

@@ -2,7 +2,7 @@
 --
 -- `time` is run for the time of successful runs, or queue for the wait for a runner.
 CREATE VIEW ${database}.internal_longest_jobs AS
-SELECT job, workflow, repository, runs, median_seconds, p90_seconds, argMax(urls.url, version) AS url, all_rows
+SELECT job, workflow, repository, attempts, median_seconds, p90_seconds, argMax(urls.url, version) AS url, all_rows
 FROM ${database}.internal_job_urls AS urls
 JOIN
 (
@@ -13,7 +13,7 @@ JOIN
         job,
         workflow,
         repo_name AS repository,
-        count() AS runs,
+        count() AS attempts,
         quantiles[1] AS median_seconds,
         quantiles[2] AS p90_seconds,
         -- The maximum of (seconds, job_id). One number is compared much faster than a tuple.

@@ -6,12 +6,12 @@ WITH finished_at AS at, ifNull(conclusion, '') IN ('success', 'failure', 'timed_
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Workflow runs', 'runs', 'completed attempts', count()) AS runs,
-    ('Success rate', 'success-rate', 'run',
+    ('Run attempts', 'runs', 'completed, with re-runs', count()) AS runs,
+    ('Success rate', 'success-rate', 'attempt',
         avgOrNullIf(conclusion = 'success', is_decided), countIf(is_decided)) AS success_share,
-    ('Time of a run', 'run-time', 'successful run',
+    ('Time of a run', 'run-time', 'successful attempt',
         quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success'), countIf(conclusion = 'success')) AS median_run_seconds,
-    ('Queue time', 'queue-time', 'run',
+    ('Queue time', 'queue-time', 'attempt',
         quantileExactInclusive(0.5)(queued_seconds), count(queued_seconds)) AS median_queue_seconds
 FROM v_workflow_runs
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}

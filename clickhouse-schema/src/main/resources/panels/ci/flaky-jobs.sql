@@ -2,7 +2,7 @@
 -- order: 470
 -- chart: table
 -- about: Jobs that failed and then passed on the same commit. Each job links to its last such failure.
-SELECT job, workflow, repository, runs, flaky_failures, flaky_share, argMax(urls.url, version) AS url, all_rows
+SELECT job, workflow, repository, attempts, flaky_failures, flaky_share, argMax(urls.url, version) AS url, all_rows
 FROM internal_job_urls AS urls
 JOIN
 (
@@ -10,9 +10,9 @@ JOIN
         job,
         workflow,
         repo_name AS repository,
-        count() AS runs,
+        count() AS attempts,
         countIf(is_flaky) AS flaky_failures,
-        flaky_failures / runs AS flaky_share,
+        flaky_failures / attempts AS flaky_share,
         argMaxIf(job_id, (finished_at, job_id), is_flaky) AS last_flaky_job_id,
         count() OVER () AS all_rows
     FROM v_workflow_jobs

@@ -1,4 +1,4 @@
--- title: Time of a workflow run
+-- title: Time of a run
 -- order: 420
 -- chart: line
 -- unit: time

@@ -1,7 +1,7 @@
--- title: Workflow runs
+-- title: Run attempts
 -- order: 410
 -- chart: stacked
--- unit: runs
+-- unit: attempts
 -- about: Completed attempts, by result. A run has one attempt, and one more for each re-run. "Others" were cancelled or skipped, for example. A service has all runs of its repositories.
 -- explains: runs
 SELECT p.period_start AS period_start, succeeded, failed, others

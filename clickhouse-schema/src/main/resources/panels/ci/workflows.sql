@@ -3,16 +3,19 @@
 -- chart: table
 -- about: The workflows with the most runs. A run has one attempt, and one more for each re-run. The success rate leaves out attempts that were cancelled or skipped. A run is flaky if an attempt failed and a re-run passed.
 -- explains: success-rate
+WITH countIf(conclusion IN ('success', 'failure', 'timed_out', 'startup_failure')) AS attempts,
+    countIf(conclusion = 'success') AS successes
 SELECT
     repo_name AS repository,
     workflow,
     uniqExact(run_id) AS runs,
-    avgOrNullIf(conclusion = 'success', conclusion IN ('success', 'failure', 'timed_out', 'startup_failure')) AS success_share,
     length(arrayIntersect(
         groupArrayIf(run_id, attempt > 1 AND conclusion = 'success'),
-        groupArrayIf(run_id, conclusion IN ('failure', 'timed_out', 'startup_failure')))) / runs AS flaky_share,
-    quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success') AS median_seconds,
-    quantileExactInclusive(0.5)(queued_seconds) AS queued_median_seconds,
+        groupArrayIf(run_id, conclusion IN ('failure', 'timed_out', 'startup_failure')))) / runs AS flaky_runs_share,
+    successes / nullIf(attempts, 0) AS success_rate_share,
+    concat(toString(successes), ' of ', toString(attempts), if(attempts = 1, ' attempt', ' attempts')) AS success_counts,
+    quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success') AS median_time_seconds,
+    quantileExactInclusive(0.5)(queued_seconds) AS median_queue_time_seconds,
     count() OVER () AS all_rows
 FROM v_workflow_runs
 WHERE org = {org:String}

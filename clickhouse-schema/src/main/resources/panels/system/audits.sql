@@ -1,12 +1,12 @@
 -- title: Audits
 -- order: 650
 -- chart: table
--- about: Whether each accepted event is stored exactly once. An audit covers all organisations. The worker runs audits, and so does "hookline audit". The newest audit comes first.
+-- about: Whether each accepted event is stored exactly once. An audit compares events in Kafka with rows in ClickHouse, for all organisations. "Records" says which part of Kafka it read. The worker runs audits, and so does "hookline audit". The newest audit comes first.
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,
     multiIf(after_gap, 'new, after a gap', continuous, 'new', ifNull(formatDateTime(since, 'since %F %R UTC'), 'all')) AS records,
-    accepted,
+    accepted AS events_compared,
     rows,
     lost,
     duplicates,

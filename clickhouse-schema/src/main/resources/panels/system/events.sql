@@ -1,4 +1,4 @@
--- title: Accepted events
+-- title: Stored events
 -- order: 610
 -- chart: bar
 -- unit: events

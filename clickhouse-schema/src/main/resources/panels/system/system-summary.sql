@@ -5,7 +5,7 @@
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Accepted events', 'events', 'stored, each counted once', sumIf(events, NOT is_rejected)) AS accepted,
+    ('Stored events', 'events', 'each counted once', sumIf(events, NOT is_rejected)) AS stored,
     ('Event types', '', 'that have arrived', uniqExactIf((source, event_type), NOT is_rejected)) AS event_types,
     ('Rejected events', '', 'not yet replayed or dropped', sumIf(events, is_rejected)) AS rejected
 FROM

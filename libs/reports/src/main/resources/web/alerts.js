@@ -1,7 +1,7 @@
 // The alerts on the page System: the latest outbox messages, their destinations and the rules.
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
-import { capitalized, element, replaceIfChanged } from "./dom.js";
+import { capitalized, element, folded, replaceIfChanged } from "./dom.js";
 import { tableView } from "./table.js";
 import { parameter } from "./url.js";
 
@@ -53,7 +53,7 @@ function tableCard(kind, title, about, units, rows) {
     kind,
     title,
     about,
-    tableView(table, title, (row, i) => row[i].view),
+    folded(tableView(table, title, (row, i) => row[i].view)),
   );
   created.firstChild.append(element("div", { class: "actions" }, csvButton(table, title)));
   return created;
@@ -110,7 +110,7 @@ function tableCards({ messages, destinations, rules }) {
     tableCard(
       "table",
       "Destinations",
-      "Events that the gateway accepted while Kafka was down wait under webhook-events.",
+      "Where alerts go. While Kafka is down, events wait in webhook-events.",
       {
         destination: null,
         pending: "NUMBER",

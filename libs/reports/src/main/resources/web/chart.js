@@ -1,5 +1,5 @@
 // Draws line and bar charts with ECharts, and rows of stacked bars as HTML. The colours come from style.css.
-import { capitalized, element } from "./dom.js";
+import { capitalized, element, folded } from "./dom.js";
 import { linkedText } from "./table.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
@@ -80,8 +80,8 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
   return element(
     "div",
     { class: "bars" },
-    element("ol", { class: "scroll", tabindex: 0, "aria-label": panel.title }, rows.map(rowView)),
     element("p", { class: "keys" }, keys),
+    folded(element("ol", { "aria-label": panel.title }, rows.map(rowView))),
   );
 }
 
@@ -220,6 +220,7 @@ function options(panel, table, timeUnit) {
       outerBounds: { left: 0, right: 0, top: 0, bottom: 24 },
     },
     legend: {
+      show: columns.length > 2 || columns[1].label !== panel.unit,
       type: "scroll",
       bottom: 2,
       padding: 0,
@@ -254,7 +255,7 @@ function options(panel, table, timeUnit) {
       nameGap: 10,
       splitNumber: 4,
       splitLine: line,
-      minInterval: columns[1].unit === "SHARE" ? 0 : 1,
+      minInterval: { SHARE: 0, SECONDS: 0.5 }[columns[1].unit] ?? 1,
       axisLabel: { ...text, formatter: `{value}${unit}` },
     },
     series: series(panel, table, divisor, running),

@@ -1,5 +1,10 @@
 // Creates elements. Every text becomes a text node, so nothing from a payload is ever read as HTML.
 
+const SWITCHED_ON = "[data-toggle]:is([aria-pressed=true], [aria-expanded=true])";
+/** The rows that a folded list shows. style.css hides the others. */
+const FOLDED_ROWS = 10;
+const MAX_UNFOLDED_ROWS = 14;
+
 /** Creates an element. Omits attributes and children that are false, null or undefined. */
 export function element(tag, attributes = {}, ...children) {
   const isSet = (value) => value !== false && value != null;
@@ -13,6 +18,26 @@ export function element(tag, attributes = {}, ...children) {
   return created;
 }
 
+/** Shows the first rows of a long table or list, and a button for the others. */
+export function folded(list) {
+  const count = list.querySelectorAll("tbody tr, li").length;
+  if (count <= MAX_UNFOLDED_ROWS || list.matches(".tall")) return list;
+  const more = `Show ${count - FOLDED_ROWS} more`;
+  const button = element(
+    "button",
+    { class: "more", "data-toggle": list.localName, "aria-expanded": "false" },
+    more,
+  );
+  const view = element("div", { class: "folded" }, list, button);
+  button.addEventListener("click", () => {
+    const isFolded = view.classList.toggle("folded");
+    button.ariaExpanded = !isFolded;
+    button.textContent = isFolded ? more : "Show fewer";
+    if (isFolded) button.scrollIntoView({ block: "nearest" });
+  });
+  return view;
+}
+
 /** Changes a text only if it differs, so that a screen reader does not repeat it. */
 export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
@@ -24,8 +49,8 @@ export function replace(old, created) {
   const focused = controls(old).indexOf(document.activeElement);
   const { scrollLeft = 0, scrollTop = 0 } = old.querySelector(".scroll") ?? {};
   old.replaceWith(created);
-  for (const state of ["aria-pressed", "aria-expanded"]) {
-    if (old.querySelector(`[${state}=true]`)) created.querySelector(`[${state}=false]`)?.click();
+  for (const { dataset } of old.querySelectorAll(SWITCHED_ON)) {
+    created.querySelector(`[data-toggle="${dataset.toggle}"]`)?.click();
   }
   created.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
   controls(created)[focused]?.focus({ preventScroll: true });

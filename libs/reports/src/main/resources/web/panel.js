@@ -1,7 +1,7 @@
 // Shows one panel as headline numbers, a chart or a table.
 import { chartView, stackedRowsView } from "./chart.js";
 import { csvButton } from "./csv.js";
-import { element } from "./dom.js";
+import { element, folded } from "./dom.js";
 import { headlineViews, metricLegend } from "./metric.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
@@ -44,7 +44,7 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {
     const reversed = shown.columns[0].name === "period_start";
-    card.append(tableView({ ...shown, reversed }, panel.title), metricLegend(shown) || "");
+    card.append(folded(tableView({ ...shown, reversed }, panel.title)), metricLegend(shown) || "");
   } else {
     const views =
       panel.chart === "stacked-rows"
@@ -67,7 +67,7 @@ export function captionViews({ title, about }, explainLink) {
   );
   const button = element(
     "button",
-    { "aria-expanded": "false", "aria-label": `Explain: ${title}` },
+    { "data-toggle": "explain", "aria-expanded": "false", "aria-label": `Explain: ${title}` },
     "Explain",
   );
   button.addEventListener("click", () => {
@@ -126,10 +126,11 @@ function rowsWithData({ columns, rows }) {
 }
 
 /** Adds a button that switches between a chart and its table, which serves keyboards and screen readers. */
-function figure(panel, [chart, table], actions) {
+function figure(panel, [chart, wholeTable], actions) {
+  const table = folded(wholeTable);
   const toggle = element(
     "button",
-    { "aria-pressed": "false", "aria-label": `Table: ${panel.title}` },
+    { "data-toggle": "table", "aria-pressed": "false", "aria-label": `Table: ${panel.title}` },
     "Table",
   );
   table.hidden = true;

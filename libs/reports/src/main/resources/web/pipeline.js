@@ -1,6 +1,7 @@
 // The drawing of the pipeline, and whether all accepted events are counted. An update changes only texts, so nothing flickers.
 import { parameter } from "./url.js";
 import { get, poller } from "./api.js";
+import { captionViews } from "./panel.js";
 import { element, setText, withPlainTimes } from "./dom.js";
 
 const TIMEOUT_MS = 60_000;
@@ -31,12 +32,20 @@ function arrow(figures) {
 const verdict = element("h2", { class: "state" }, "Checking the data");
 const reason = element("p", { class: "reason" });
 const problems = element("p", { class: "problems" });
+const [caption, explainButton] = captionViews({
+  title: "Pipeline",
+  about:
+    "The pipeline of all organisations, now. The gateway counts from its last start. " +
+    "It accepts some duplicates that only the job recognises and drops. " +
+    "ClickHouse has a row for each event that was ever stored. A webhook that never arrived is not seen.",
+});
 
 export const pipelineCard = element(
   "section",
   { id: "pipeline", class: "card wide" },
-  verdict,
+  element("div", { class: "title" }, verdict, element("div", { class: "actions" }, explainButton)),
   reason,
+  caption,
   element(
     "div",
     { class: "drawing" },
@@ -49,7 +58,7 @@ export const pipelineCard = element(
       arrow({ duplicates: "{} duplicates" }),
       part("redis", "Redis", "spots duplicates"),
     ),
-    arrow({ accepted: "{} accepted" }),
+    arrow({ accepted: "{} accepted since the start" }),
     part("kafka", "Kafka", "keeps each event"),
     arrow({ lag_records: "lag {} events", checkpoint_age_seconds: "checkpoint {} ago" }),
     part("job", "Flink job", "counts each once"),
@@ -59,18 +68,12 @@ export const pipelineCard = element(
       "div",
       { class: "branch last" },
       arrow({
-        rows: "{} rows",
+        rows: "{} rows in all",
         newest_event_age_seconds: "newest {} ago",
         facts_age_seconds: "metrics {} old",
       }),
       part(null, "This page", "reads the views"),
     ),
-  ),
-  element(
-    "p",
-    {},
-    "Accepted webhooks include duplicates that only the job recognises, so there can be fewer rows. ",
-    "The figures are of all organisations, those of the gateway since its last start. A webhook that never arrived is not seen.",
   ),
   problems,
 );
