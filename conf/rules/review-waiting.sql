@@ -7,11 +7,11 @@ SELECT
     concat(source, '/pull_request:', toString(id)) AS subject,
     'no review for 2 days' AS cause,
     -- Days off can make the message later than this time.
-    addDays(ready_at, 2) AS at,
+    addDays(waiting_since, 2) AS at,
     intDiv(waiting_working_seconds, greatest(1, work_day_seconds)) AS days,
     repo_name,
     number,
     title,
     url
-FROM v_open_pull_requests(at = now())
-WHERE org = {org:String} AND author_kind <> 'bot' AND first_review_at IS NULL AND days >= 2 AND is_working_day
+FROM v_review_queue(at = now())
+WHERE org = {org:String} AND first_review_at IS NULL AND days >= 2 AND is_working_day

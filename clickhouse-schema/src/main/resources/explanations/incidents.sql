@@ -20,5 +20,5 @@ WHERE org = {org:String}
         OR (deployment_source, ifNull(deployment_id, '')) IN (
             SELECT source, deployment_id FROM v_deployments WHERE org = {org:String} AND repo_id = {repo_id:UInt64}))
     AND ({team:String} = '' OR (deployment_source, ifNull(deployment_id, '')) IN (
-        SELECT source, deployment_id FROM v_deployments WHERE org = {org:String} AND has(teams, {team:String})))
+        SELECT source, deployment_id FROM v_deployments WHERE org = {org:String} AND has(if(empty(teams), ['no team'], teams), {team:String})))
     AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))

@@ -24,4 +24,4 @@ WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))

@@ -4,5 +4,5 @@ SELECT * EXCEPT (scope, row_id, version, writer, is_deleted), ifNull(succeeded_a
 FROM ${database}.fact_deployments FINAL
 WHERE org = {org:String} AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
     AND ({service:String} = '' OR service = {service:String});

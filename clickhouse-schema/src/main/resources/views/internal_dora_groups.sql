@@ -12,7 +12,7 @@ FROM
         ifNull(succeeded_at, created_at) AS at,
         toUInt32(if(is_before, 32, dateDiff({period:String}, {from:DateTime64(3, 'UTC')}, at, {tz:String}))) AS period
     SELECT
-        arrayJoin(if({each:String} = 'team', teams, [service])) AS name,
+        arrayJoin(if({each:String} = 'team', if(empty(teams), ['no team'], teams), [service])) AS name,
         at < {from:DateTime64(3, 'UTC')} AS is_before,
         count() AS deployments,
         countIf(failed) AS failed_deployments,
@@ -27,7 +27,7 @@ FROM
     FROM ${database}.fact_deployments FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR service = {service:String})
     GROUP BY name, is_before
 ) AS d
@@ -41,7 +41,7 @@ FULL JOIN
         assumeNotNull(lead_seconds) AS lead,
         assumeNotNull(pickup_seconds + review_seconds) AS in_review
     SELECT
-        arrayJoin(if({each:String} = 'team', teams, for_services)) AS name,
+        arrayJoin(if({each:String} = 'team', if(empty(teams), ['no team'], teams), for_services)) AS name,
         at < {from:DateTime64(3, 'UTC')} AS is_before,
         countIf(has_lead) AS changes,
         countIf(has_review) AS pull_requests,
@@ -63,7 +63,7 @@ FULL JOIN
     )
     WHERE at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR has(for_services, {service:String}))
     GROUP BY name, is_before
 ) AS c USING (name, is_before)

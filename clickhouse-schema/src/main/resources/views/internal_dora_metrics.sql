@@ -30,21 +30,21 @@ FROM
     FROM ${database}.fact_deployments FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR service = {service:String})
     UNION ALL
     SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
     FROM ${database}.fact_changes FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))
     UNION ALL
     SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
     FROM ${database}.fact_shared_changes FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND {service:String} <> '' AND service = {service:String}
     UNION ALL
     SELECT least({from:DateTime64(3, 'UTC')} + toIntervalHour(12 * number), {to:DateTime64(3, 'UTC')} - toIntervalMillisecond(1)),

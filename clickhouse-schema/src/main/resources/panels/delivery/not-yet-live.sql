@@ -20,7 +20,7 @@ SELECT
 FROM v_changes
 WHERE org = {org:String} AND notEmpty(pending_services)
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
     AND ({service:String} = '' OR has(pending_services, {service:String}))
 ORDER BY merged_at, change
 LIMIT 50

@@ -15,5 +15,5 @@ FROM v_pull_requests
 WHERE org = {org:String} AND ifNull(why_not, '') NOT IN ('promotion', 'backport') AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
 GROUP BY GROUPING SETS ((age), (age, period_start))

@@ -29,7 +29,7 @@ FROM
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
     UNION ALL
     SELECT multiIf(author_kind = 'agent', 3, author_kind = 'bot', 4, assistant IS NULL, 1, 2),
         true, NULL, NULL, NULL,
@@ -42,7 +42,7 @@ FROM
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
 )
 GROUP BY author_order
 ORDER BY author_order

@@ -17,5 +17,5 @@ ARRAY JOIN [merged_at, first_review_at] AS at, [true, false] AS is_merge
 WHERE org = {org:String} AND author_kind <> 'bot' AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
 GROUP BY GROUPING SETS ((age), (age, period_start))

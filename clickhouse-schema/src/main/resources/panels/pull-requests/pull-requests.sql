@@ -20,7 +20,7 @@ LEFT JOIN
         AND change.2 >= {from:DateTime64(3, 'UTC')} AND change.2 < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
     GROUP BY period_start
 ) AS r ON p.period_start = r.period_start
 ORDER BY period_start

@@ -15,6 +15,6 @@ WHERE org = {org:String} AND author_kind <> 'bot'
     AND first_review_at >= {from:DateTime64(3, 'UTC')} AND first_review_at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
-    AND ({team:String} = '' OR has(teams, {team:String}))
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
 ORDER BY waited_seconds DESC, pull_request
 LIMIT 20

@@ -1,19 +1,24 @@
--- title: Waiting for review
+-- title: Review queue
 -- order: 205
 -- chart: table
--- about: Pull requests that wait now, the oldest first. They are ready for review, and no other human has reviewed or commented since. The time range does not apply. Nights and weekends count.
+-- about: Pull requests without approval, and who must act next. The list shows what is open and ready now, regardless of the selected period, the longest wait first. A review that does not approve passes the turn to the author. A push, a new request or an answer to a comment passes it back. An import does not know the requested reviewers.
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
     concat('change:', change_key) AS link,
-    greatest(0, dateDiff('second', ready_at, now64(3))) AS waiting_seconds,
+    next_actor AS waits_for,
+    waiting_working_seconds,
+    waiting_seconds AS calendar_time_seconds,
     title,
+    author_login,
+    if(knows_requests, arrayConcat(requested_reviewer_logins, arrayMap(name -> concat('team ', name), requested_teams)), ['not known'])
+        AS reviewer_logins,
     additions + deletions AS changed_lines,
     url,
     count() OVER () AS all_rows
-FROM v_pull_requests
-WHERE org = {org:String} AND author_kind <> 'bot' AND state = 'open' AND NOT draft AND first_review_at IS NULL
+FROM v_review_queue(at = now())
+WHERE org = {org:String}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
-    AND ({team:String} = '' OR has(teams, {team:String}))
-ORDER BY ready_at, pull_request
+    AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
+ORDER BY waiting_working_seconds DESC, waiting_since, pull_request
 LIMIT 50

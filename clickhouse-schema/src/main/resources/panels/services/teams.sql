@@ -1,7 +1,7 @@
 -- title: Teams
 -- order: 186
 -- chart: table
--- about: The DORA metrics of each team. A team has its members' changes and the deployments that shipped them. One deployment can therefore count for several teams. Teams do different work, so compare each team with its own past.
+-- about: The DORA metrics of each team. A change counts for the team of its author, or else of its service. A deployment counts for the team of its service, or else of most of its changes. Each counts once, so the teams and "no team" add up to the organisation. Teams do different work: compare each with its own past.
 SELECT
     name AS team,
     * EXCEPT (name),

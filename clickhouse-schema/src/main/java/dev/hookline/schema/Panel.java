@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *   <li>A line, bar or stacked chart has its horizontal axis first, and then a column for each
  *       series.
  *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
- *   <li>Columns that end with login or payload are hidden, unless people are visible.
+ *   <li>Columns that end with login, logins or payload are hidden, unless people are visible.
  *   <li>{@code X_link} links the column X to an object, such as {@code change:KEY}. {@code link}
  *       does so for the first column. {@code url} is the row's address at its provider.
  *   <li>A list with a LIMIT has its full length in {@code all_rows}.

@@ -48,7 +48,7 @@ public final class CatalogCheck {
         .forEach(
             (name, personAccounts) ->
                 checker.checkNames("people." + name, personAccounts, accounts));
-    Set<String> teams = names.teams(org);
+    Set<String> teams = names.teamsWithMembers(org);
     catalog
         .teams()
         .forEach(

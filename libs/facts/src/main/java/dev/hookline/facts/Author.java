@@ -7,6 +7,7 @@ import dev.hookline.facts.row.Authorship;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param login the newest login; null if it is unknown
  * @param kind human, bot or agent
- * @param teams the teams when the pull request was opened, or the commit was pushed
+ * @param teams the {@link People#teams team} when the pull request was opened, or the commit was
+ *     pushed
  */
 record Author(@Nullable String login, String kind, List<String> teams) {
 
-  static Author of(Change change, People people) {
+  static Author of(Change change, People people, String serviceTeam) {
     PullRequestHistory request = change.request();
     if (request != null) {
-      return of(request.latest(), people);
+      return of(request.latest(), people, serviceTeam);
     }
     Commit commit = change.commits().get(0);
     People.Identity identity =
@@ -29,17 +31,30 @@ record Author(@Nullable String login, String kind, List<String> teams) {
     return new Author(
         identity.login().isEmpty() ? null : identity.login(),
         identity.kind(),
-        people.teams(identity, commit.pushedAt()));
+        people.teams(identity, commit.pushedAt(), serviceTeam));
   }
 
-  static Author of(PullRequest request, People people) {
+  static Author of(PullRequest request, People people, String serviceTeam) {
     String source = request.origin().source();
     People.Identity identity = people.byId(source, request.authorId());
-    List<String> teams = people.teams(identity, request.createdAt());
+    People.Identity owner =
+        identity.kind().equals("agent") ? requesterOf(request, people).orElse(identity) : identity;
+    List<String> teams = people.teams(owner, request.createdAt(), serviceTeam);
     if (identity.login().isEmpty() && identity.kind().equals("human")) {
       identity = people.byLogin(source, request.authorLogin(), request.authorIsBot());
     }
     return new Author(identity.login().isEmpty() ? null : identity.login(), identity.kind(), teams);
+  }
+
+  /**
+   * Returns who asked an agent for a pull request. Copilot assigns its pull request to itself and
+   * to that person. A requested reviewer says less: a code owner is requested too.
+   */
+  private static Optional<People.Identity> requesterOf(PullRequest request, People people) {
+    return request.participants().assigneeIds().stream()
+        .map(id -> people.byId(request.origin().source(), id))
+        .filter(assignee -> assignee.kind().equals("human"))
+        .findFirst();
   }
 
   /** Returns the columns of a row, with the assistant that a commit or the pull request names. */

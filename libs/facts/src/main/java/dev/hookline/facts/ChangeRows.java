@@ -35,7 +35,7 @@ final class ChangeRows {
     this.repository = changes.history().repository();
     this.links = links;
     this.commitPages = new CommitPages(changes.history());
-    this.pullRequests = new PullRequestRows(org, names, changes, links);
+    this.pullRequests = new PullRequestRows(org, names, changes, links, reviews);
     this.reviews = reviews;
   }
 
@@ -129,7 +129,8 @@ final class ChangeRows {
 
   private ChangeFact commitRow(Change change) {
     Commit commit = change.commits().get(0);
-    Author author = Author.of(change, names.people());
+    List<String> services = links.servicesOf(change);
+    Author author = Author.of(change, names.people(), links.teamOf(services));
     ServiceLinks.Shipment shipment = links.first(change, author.isBot());
     String url = commitPages.urlOf(commit.sha());
     return new ChangeFact(
@@ -140,7 +141,7 @@ final class ChangeRows {
         commit.sha(),
         change.title(),
         author.columns(null, change.commits()),
-        links.servicesOf(change),
+        services,
         names.issuesOf(repository.name(), null, change.commits()),
         Change.writtenAt(commit),
         change.mergedAt(),

@@ -20,9 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the rows of one repository's deployments. */
@@ -39,6 +37,7 @@ final class DeploymentRows {
    */
   private record Judged(
       String service,
+      String serviceTeam,
       Deployment deployment,
       @Nullable Deployment first,
       List<Change> changes,
@@ -94,6 +93,7 @@ final class DeploymentRows {
       successes.add(
           new Judged(
               service.name(),
+              service.team(),
               success.deployment(),
               rollout.first(),
               rollout.changes(),
@@ -106,7 +106,14 @@ final class DeploymentRows {
         String correction = corrections.reasonFor(service, deployment, /* rollout= */ null);
         others.add(
             new Judged(
-                service.name(), deployment, null, List.of(), false, Outcome.NONE, correction));
+                service.name(),
+                service.team(),
+                deployment,
+                null,
+                List.of(),
+                false,
+                Outcome.NONE,
+                correction));
       }
     }
   }
@@ -152,12 +159,31 @@ final class DeploymentRows {
 
   private DeploymentFact.InRollout inRollout(Judged judged) {
     if (judged.first() == null) {
-      return DeploymentFact.InRollout.NONE;
+      return new DeploymentFact.InRollout(null, teamsOf(judged), 0, false);
     }
-    SortedSet<String> teams = new TreeSet<>();
-    judged.changes().forEach(change -> teams.addAll(Author.of(change, names.people()).teams()));
     return new DeploymentFact.InRollout(
-        judged.first().id(), List.copyOf(teams), judged.changes().size(), judged.isRollback());
+        judged.first().id(), teamsOf(judged), judged.changes().size(), judged.isRollback());
+  }
+
+  /**
+   * Returns the one team that a deployment counts for, or none. That is the team of its service, or
+   * else the team whose members made most of its changes. The first name wins a tie.
+   */
+  private List<String> teamsOf(Judged judged) {
+    if (!judged.serviceTeam().isEmpty()) {
+      return List.of(judged.serviceTeam());
+    }
+    Map<String, Integer> changesByTeam = new TreeMap<>();
+    for (Change change : judged.changes()) {
+      Author.of(change, names.people(), /* serviceTeam= */ "")
+          .teams()
+          .forEach(team -> changesByTeam.merge(team, 1, Integer::sum));
+    }
+    return changesByTeam.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .stream()
+        .toList();
   }
 
   private static DeploymentFact.Stability stability(Outcome outcome, @Nullable Deployment first) {

@@ -29,14 +29,17 @@ final class PullRequestRows {
   private final Changes changes;
   private final RepositoryRef repository;
   private final ServiceLinks links;
+  private final ReviewRows reviews;
 
-  PullRequestRows(String org, Names names, Changes changes, ServiceLinks links) {
+  PullRequestRows(
+      String org, Names names, Changes changes, ServiceLinks links, ReviewRows reviews) {
     RepositoryObjects objects = changes.history().repository();
     this.org = org;
     this.names = names;
     this.changes = changes;
     this.repository = new RepositoryRef(objects.source(), objects.id(), objects.name());
     this.links = links;
+    this.reviews = reviews;
   }
 
   /**
@@ -46,8 +49,10 @@ final class PullRequestRows {
    */
   PullRequestFact row(PullRequestHistory request, @Nullable Change change, ReviewTimes times) {
     PullRequest latest = request.latest();
-    Author author = Author.of(latest, names.people());
     List<Commit> ownCommits = change == null ? changes.branchCommits(request) : change.commits();
+    List<String> services =
+        change == null ? links.servicesOf(ownCommits) : links.servicesOf(change);
+    Author author = Author.of(latest, names.people(), links.teamOf(services));
     // The commits of a promotion are those of other changes.
     List<Commit> commits =
         change != null && change.isPromotion() ? List.of() : withHeadAndMerge(request, ownCommits);
@@ -65,7 +70,7 @@ final class PullRequestRows {
         latest.title(),
         latest.authorId().isEmpty() ? null : latest.authorId(),
         author.columns(latest, commits),
-        change == null ? links.servicesOf(ownCommits) : links.servicesOf(change),
+        services,
         names.issuesOf(repository.repoName(), latest, commits),
         new PullRequestFact.Branch(
             latest.baseRef(), latest.headRef(), latest.headSha(), shasOf(request, commits)),
@@ -81,6 +86,7 @@ final class PullRequestRows {
             times.firstReviewAt(),
             times.approvedAt(),
             times.reviews()),
+        reviews.turnOf(request, times),
         new PullRequestFact.DiffSize(latest.additions(), latest.deletions(), latest.changedFiles()),
         shipment.deployment(),
         hours,

@@ -8,6 +8,7 @@ import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.ReviewTimes;
+import dev.hookline.facts.review.ReviewTurn;
 import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.ReviewFact;
 import dev.hookline.model.Review;
@@ -48,6 +49,11 @@ final class ReviewRows {
     return ReviewTimes.of(request, reviews, names.people());
   }
 
+  ReviewTurn turnOf(PullRequestHistory request, ReviewTimes times) {
+    return ReviewTurn.of(
+        request, times.ready(), byNumber.get(request.latest().number()), names.people());
+  }
+
   /** Returns the row of a review. A comment gets no row. */
   List<Fact> of(Review review) {
     People people = names.people();
@@ -56,6 +62,7 @@ final class ReviewRows {
     }
     RepositoryObjects repository = changes.history().repository();
     People.Identity reviewer = ReviewTimes.reviewerOf(review, people);
+    List<String> services = servicesOf(review.number());
     return List.of(
         new ReviewFact(
             org,
@@ -66,8 +73,8 @@ final class ReviewRows {
             review.submittedAt(),
             review.state(),
             reviewer.person(),
-            people.teams(reviewer, review.submittedAt()),
-            servicesOf(review.number())));
+            people.teams(reviewer, review.submittedAt(), links.teamOf(services)),
+            services));
   }
 
   private List<String> servicesOf(long number) {

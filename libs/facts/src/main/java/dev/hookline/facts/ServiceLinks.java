@@ -147,6 +147,16 @@ final class ServiceLinks {
     return servicesWhere(service -> service.coversPaths(paths));
   }
 
+  /** Returns the team of these services; empty if they have no team, or several teams. */
+  String teamOf(List<String> serviceNames) {
+    keys.read(SERVICES);
+    return Service.commonTeam(
+        services.stream()
+            .map(Shipments::service)
+            .filter(service -> serviceNames.contains(service.name()))
+            .map(Service::team));
+  }
+
   private List<String> servicesWhere(Predicate<Service> covers) {
     keys.read(SERVICES);
     SortedSet<String> names = new TreeSet<>();

@@ -53,8 +53,7 @@ public record DeliveryFacts(
     if (row instanceof ChangeFact change) {
       return change.number() != null ? 1 : change.repository().source().equals("git") ? 2 : 0;
     }
-    return row instanceof DeploymentFact deployment
-            && deployment.rollout().equals(DeploymentFact.InRollout.NONE)
+    return row instanceof DeploymentFact deployment && deployment.rollout().rolloutId() == null
         ? 1
         : 0;
   }

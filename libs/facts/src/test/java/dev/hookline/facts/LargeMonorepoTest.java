@@ -9,6 +9,7 @@ import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import dev.hookline.model.Push;
@@ -90,7 +91,8 @@ class LargeMonorepoTest {
             null,
             "",
             Mentions.NONE,
-            List.of());
+            List.of(),
+            Participants.UNKNOWN);
     objects.add(request);
     objects.add(PullRequestChange.of(request, merged, "closed"));
     objects.add(

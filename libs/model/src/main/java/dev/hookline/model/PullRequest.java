@@ -55,7 +55,8 @@ public record PullRequest(
     @Nullable Long changedFiles,
     String url,
     Mentions mentions,
-    List<String> labels)
+    List<String> labels,
+    Participants participants)
     implements RepositoryObject {
   public PullRequest {
     title = Limits.text(title);

@@ -9,8 +9,8 @@ import java.util.Set;
  * @param number number of the pull request
  * @param pullRequestId the provider's id of the pull request
  * @param at when it happened
- * @param action opened, ready_for_review, converted_to_draft, closed, reopened, or updated for
- *     anything else
+ * @param action opened, ready_for_review, converted_to_draft, closed, reopened, review_requested,
+ *     or updated for anything else
  * @param state open, merged or closed
  * @param draft whether it is a draft
  * @param headSha last commit of its branch
@@ -31,7 +31,13 @@ public record PullRequestChange(
     String baseSha)
     implements RepositoryObject {
   private static final Set<String> TRANSITIONS =
-      Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
+      Set.of(
+          "opened",
+          "ready_for_review",
+          "converted_to_draft",
+          "closed",
+          "reopened",
+          "review_requested");
 
   public PullRequestChange {
     action = Limits.text(action);

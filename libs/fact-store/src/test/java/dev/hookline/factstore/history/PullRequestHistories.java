@@ -341,8 +341,7 @@ final class PullRequestHistories {
           h.open("2 09:00", "one");
           h.company.team("web").remove(h.ada, at("3 08:00"));
           h.open("4 09:00", "two");
-          h.expect(
-              "SELECT teams FROM v_pull_requests ORDER BY number", "['core','web']", "['core']");
+          h.expect("SELECT teams FROM v_pull_requests ORDER BY number", "['web']", "['core']");
         });
   }
 }

@@ -9,8 +9,8 @@ import java.time.zone.ZoneRules;
  * When people work: the same hours on some days of each week. A second is working time if the local
  * clock shows a working hour. A night shift belongs to the day on which it starts.
  *
- * <p>The components are columns of {@code fact_pull_requests}, so that {@code v_open_pull_requests}
- * can measure the waits that have not ended.
+ * <p>The components are columns of {@code fact_pull_requests}, so that {@code v_review_queue} can
+ * measure the waits that have not ended.
  *
  * @param workTimezone an IANA time zone, such as Europe/Berlin
  * @param workDays one bit for each working day; bit 0 is Monday

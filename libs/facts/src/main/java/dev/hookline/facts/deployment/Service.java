@@ -53,9 +53,9 @@ public final class Service {
     return team;
   }
 
-  /** Returns the team of several services; empty unless all of them have the same team. */
+  /** Returns the team of several services; empty if they have no team, or several teams. */
   public static String commonTeam(Stream<String> teams) {
-    List<String> distinct = teams.distinct().toList();
+    List<String> distinct = teams.filter(team -> !team.isEmpty()).distinct().toList();
     return distinct.size() == 1 ? distinct.get(0) : "";
   }
 

@@ -1,5 +1,9 @@
 package dev.hookline.facts.people;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.TeamChange;
@@ -22,7 +26,7 @@ final class Memberships {
           .thenComparing(TeamChange::joined)
           .thenComparing(TeamChange::team);
 
-  private static final Comparator<Membership> BY_PERSON =
+  static final Comparator<Membership> BY_PERSON =
       Comparator.comparing(Membership::person)
           .thenComparing(Membership::team)
           .thenComparing(Membership::from)
@@ -44,7 +48,8 @@ final class Memberships {
 
   private Memberships() {}
 
-  static Set<Membership> of(Catalog catalog, Collection<TeamChange> changes, People people) {
+  /** Returns all memberships, first those of the team that has had the fewest members. */
+  static List<Membership> of(Catalog catalog, Collection<TeamChange> changes, People people) {
     Set<Membership> memberships = fromEvents(changes, people);
     Map<List<String>, Instant> firstLeftAt = new HashMap<>();
     for (Membership membership : memberships) {
@@ -61,7 +66,12 @@ final class Memberships {
         memberships.add(new Membership(team.getKey(), person, Instant.EPOCH, until));
       }
     }
-    return memberships;
+    Map<String, Set<String>> members =
+        memberships.stream()
+            .collect(groupingBy(Membership::team, mapping(Membership::person, toSet())));
+    return memberships.stream()
+        .sorted(Comparator.comparing(span -> members.getOrDefault(span.team(), Set.of()).size()))
+        .toList();
   }
 
   private static Set<Membership> fromEvents(Collection<TeamChange> changes, People people) {

@@ -14,9 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Says who is behind an organisation's accounts, and in which teams they were. Immutable. */
 public final class People {
@@ -36,6 +34,8 @@ public final class People {
   private final Map<String, Account> newestAccounts = new TreeMap<>();
   private final Map<String, Account> accountByLogin = new HashMap<>();
   private final NameIndex<Identity> byId = new NameIndex<>("account");
+
+  /** Each list starts with the smallest team. */
   private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
 
   /** No fact shows which account has a login. So two accounts can share a login at no cost. */
@@ -89,15 +89,23 @@ public final class People {
     return known != null ? known : identify(source, lower(login), login, markedAsBot);
   }
 
-  /** Returns the sorted names of the teams that someone was in at a time. */
-  public List<String> teams(Identity identity, Instant at) {
-    SortedSet<String> teams = new TreeSet<>();
-    for (Membership membership : membershipsByPerson.getOrDefault(identity.person(), List.of())) {
-      if (membership.covers(at)) {
-        teams.add(membership.team());
-      }
-    }
-    return List.copyOf(teams);
+  /**
+   * Returns the one team that someone's work counts for, so that the totals of the teams add up.
+   * That is their team at the time. Of several teams it is the service's team, or else the
+   * smallest: a nested team is smaller than its parent. Someone without a team works for the
+   * service's team.
+   *
+   * @param serviceTeam the team of the service that the work is for; may be empty
+   * @return one team, or none
+   */
+  public List<String> teams(Identity identity, Instant at, String serviceTeam) {
+    List<String> teams =
+        membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
+            .filter(membership -> membership.covers(at))
+            .map(Membership::team)
+            .toList();
+    String team = teams.isEmpty() || teams.contains(serviceTeam) ? serviceTeam : teams.get(0);
+    return team.isEmpty() ? List.of() : List.of(team);
   }
 
   /**
@@ -119,8 +127,10 @@ public final class People {
 
   /** Returns all memberships, sorted by person, team and time. */
   public List<Membership> memberships() {
-    return new TreeMap<>(membershipsByPerson.all())
-        .values().stream().flatMap(List::stream).toList();
+    return membershipsByPerson.all().values().stream()
+        .flatMap(List::stream)
+        .sorted(Memberships.BY_PERSON)
+        .toList();
   }
 
   /** Returns whether an account is the last account that used its login, or has no login. */

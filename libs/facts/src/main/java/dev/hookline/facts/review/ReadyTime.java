@@ -44,6 +44,12 @@ public final class ReadyTime {
     return spans.isEmpty() ? null : spans.get(0).from();
   }
 
+  /** Returns since when the pull request has been ready; null if it is a draft or has ended. */
+  @Nullable Instant readySince() {
+    Span last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
+    return last != null && last.until().equals(Instant.MAX) ? last.from() : null;
+  }
+
   boolean includes(Instant at) {
     return spans.stream().anyMatch(span -> !at.isBefore(span.from()) && !at.isAfter(span.until()));
   }

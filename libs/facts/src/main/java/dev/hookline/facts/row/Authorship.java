@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param authorLogin newest login of the author; null if unknown
  * @param authorKind human, bot or agent (a coding agent such as Copilot)
- * @param teams teams of the author when the pull request was opened, or the commit was pushed
+ * @param teams the one team that the change counts for, or none
  * @param assistant AI assistant that a trailer names; null if none does, or the author is no human
  */
 public record Authorship(

@@ -71,16 +71,12 @@ public record DeploymentFact(
    * The rollout that a deployment is part of.
    *
    * @param rolloutId deployment_id of the rollout's first success; null if there is no rollout
-   * @param teams teams that the rollout counts for
+   * @param teams the one team that the deployment counts for, or none
    * @param changes number of changes that the rollout delivered
    * @param isRollback whether the rollout brought back an older commit
    */
   public record InRollout(
-      @Nullable String rolloutId, List<String> teams, long changes, boolean isRollback) {
-
-    /** The columns of a deployment that is in no rollout. */
-    public static final InRollout NONE = new InRollout(null, List.of(), 0, false);
-  }
+      @Nullable String rolloutId, List<String> teams, long changes, boolean isRollback) {}
 
   /**
    * What went wrong after a deployment, and whether it repaired another deployment.

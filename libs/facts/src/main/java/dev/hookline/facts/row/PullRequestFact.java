@@ -2,6 +2,7 @@ package dev.hookline.facts.row;
 
 import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.review.LeadTime;
+import dev.hookline.facts.review.ReviewTurn;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public record PullRequestFact(
     Branch branch,
     Lifecycle lifecycle,
     Reviews review,
+    ReviewTurn turn,
     DiffSize size,
     FirstDeployment deployment,
     WorkingHours hours,

@@ -13,7 +13,7 @@ import java.util.List;
  * @param submittedAt when it was submitted
  * @param state approved, changes_requested, commented or dismissed
  * @param person reviewer, as in v_accounts
- * @param teams teams of the reviewer at that time
+ * @param teams the one team that the review counts for, or none
  * @param services services of the pull request
  */
 public record ReviewFact(

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * A change as one of its further services sees it: a row of {@code fact_shared_changes}. The {@link
  * ChangeFact} stands for the organisation, and for the service that deployed the change first.
  *
- * @param teams teams of the author
+ * @param teams the one team that the change counts for, or none
  * @param deployment the first deployment of the further service; it always names that service
  * @param leadTime up to that deployment
  * @param counted whether the lead time of that service counts the change

@@ -10,6 +10,7 @@ import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import dev.hookline.model.Push;
@@ -120,7 +121,8 @@ final class BuiltHistory {
             null,
             "",
             Mentions.NONE,
-            List.of());
+            List.of(),
+            Participants.UNKNOWN);
     objects.add(request);
     objects.add(
         new PullRequestChange(

@@ -9,6 +9,7 @@ import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import dev.hookline.model.Push;
@@ -222,7 +223,8 @@ final class TangledHistory {
             null,
             "https://" + pick("a", "b") + ".example/pull/" + number,
             Mentions.parse(message),
-            List.of()));
+            List.of(),
+            Participants.UNKNOWN));
     String action = pick("opened", "updated", "closed");
     objects.put(
         "state " + number + at + action + head,

@@ -69,8 +69,9 @@ class PeopleTest {
 
     assertThat(people.byLogin("github", "ADA", false))
         .isEqualTo(new Identity("Ada", "human", "ada"));
-    assertThat(people.teams(people.byId("jira", "5B10"), at(1))).containsExactly("core");
-    assertThat(people.teams(people.byLogin("github", "Zoe", false), at(1))).containsExactly("web");
+    assertThat(people.teams(people.byId("jira", "5B10"), at(1), "")).containsExactly("core");
+    assertThat(people.teams(people.byLogin("github", "Zoe", false), at(1), ""))
+        .containsExactly("web");
     assertThat(people.byId("github", "99")).isEqualTo(new Identity("", "human", "github:99"));
   }
 
@@ -108,8 +109,8 @@ class PeopleTest {
             new TeamFact("acme", "web", "github:2", at(50), at(60)),
             new AgentFact("acme", "github", "3"))
         .isEqualTo(PeopleFacts.compute("acme", People.of(Catalog.DEFAULT, ACCOUNTS, changes)));
-    assertThat(people.teams(people.byId("github", "1"), at(10))).containsExactly("core");
-    assertThat(people.teams(people.byId("github", "1"), at(30))).isEmpty();
+    assertThat(people.teams(people.byId("github", "1"), at(10), "")).containsExactly("core");
+    assertThat(people.teams(people.byId("github", "1"), at(30), "")).isEmpty();
   }
 
   @Test

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * The events of pull requests, their reviews and their review comments. Each has the state at the
- * event's time, but the current title, labels and size.
+ * event's time, but the current title, labels, assignees and size.
  */
 final class PullRequestEvents {
   private static final Map<String, String> ACTIONS =
@@ -97,6 +97,12 @@ final class PullRequestEvents {
     pullRequest.set("title", node.get("title"));
     pullRequest.set("body", node.get("body"));
     pullRequest.putArray("labels").addAll(node.at("/labels/nodes").valueStream().toList());
+    pullRequest
+        .putArray("assignees")
+        .addAll(
+            node.path("assignees").findValues("databaseId").stream()
+                .map(id -> object("id", id))
+                .toList());
     pullRequest.set("additions", node.get("additions"));
     pullRequest.set("deletions", node.get("deletions"));
     pullRequest.set("changed_files", node.get("changedFiles"));

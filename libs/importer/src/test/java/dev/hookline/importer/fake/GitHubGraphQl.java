@@ -188,6 +188,14 @@ public final class GitHubGraphQl {
         object(
             "nodes",
             pull.path("labels").valueStream().map(label -> copy(label).retain("name")).toList()));
+    node.set(
+        "assignees",
+        object(
+            "nodes",
+            pull.path("assignees")
+                .valueStream()
+                .map(user -> object("databaseId", user.get("id")))
+                .toList()));
     node.set("mergedBy", account(pull.path("merged_by")));
     node.set(
         "commits",

@@ -16,9 +16,9 @@ enum FieldRole {
   TEXT;
 
   private static final Pattern PERSON_COLUMN =
-      Pattern.compile("(.*_)?(login|username|author|person|email)");
+      Pattern.compile("(.*_)?(logins?|username|author|person|email)");
   private static final Pattern ACCOUNT_COLUMN =
-      Pattern.compile("(account|actor|assignee|author|person|pusher|reviewer)_id");
+      Pattern.compile("(account|actor|assignee|author|person|pusher|reviewer)_ids?");
 
   private static final Pattern PERSON_KEY =
       Pattern.compile("(.*_)?(login|username)|user_name|displayName|nickname|accountId");

@@ -97,6 +97,7 @@ class ScrubberTest {
   @Test
   void theColumnTellsALoginFromABranch() {
     assertScrubs("«main»", FieldRole.ofColumn("author_login"));
+    assertScrubs("«main»", FieldRole.ofColumn("requested_reviewer_logins"));
     assertScrubs("Ann", FieldRole.ofColumn("assistant"));
     assertScrubs("main", FieldRole.ofColumn("base_ref"));
     assertScrubs("open", FieldRole.ofColumn("state"));

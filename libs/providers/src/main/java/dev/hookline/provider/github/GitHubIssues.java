@@ -25,12 +25,11 @@ final class GitHubIssues {
 
   /** Adds the labels of the issue or pull request at a path. */
   static PathTree withLabels(PathTree tree, String path) {
-    return tree.withElements(
-        path + ".labels", List.of("name"), label -> !label.string("name").isEmpty());
+    return tree.withValues(path + ".labels", "name");
   }
 
   static List<String> labels(Fields fields) {
-    return fields.elements("labels").stream().map(label -> label.string("name")).toList();
+    return fields.values("labels", "name");
   }
 
   static List<ModelObject> read(ParsedEvent event) {

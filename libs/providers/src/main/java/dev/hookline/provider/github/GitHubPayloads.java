@@ -85,7 +85,7 @@ final class GitHubPayloads {
     return switch (eventType) {
       case "push" -> GitHubPushes.withCommits(tree);
       case "issues" -> GitHubIssues.withLabels(tree, "issue");
-      case "pull_request" -> GitHubIssues.withLabels(tree, "pull_request");
+      case "pull_request" -> GitHubPullRequests.withLists(tree);
       case GitHubCommitParents.EVENT_TYPE -> GitHubCommitParents.withCommits(tree);
       default -> tree;
     };

@@ -2,6 +2,7 @@ package dev.hookline.provider.github;
 
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import dev.hookline.provider.Actor;
@@ -10,6 +11,7 @@ import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +29,13 @@ final class GitHubPullRequests {
     """);
 
   private GitHubPullRequests() {}
+
+  static PathTree withLists(PathTree tree) {
+    return GitHubIssues.withLabels(tree, "pull_request")
+        .withValues("pull_request.assignees", "id")
+        .withValues("pull_request.requested_reviewers", "login")
+        .withValues("pull_request.requested_teams", "slug");
+  }
 
   static List<ModelObject> read(ParsedEvent event) {
     Fields fields = event.fields().at("pull_request");
@@ -68,11 +77,20 @@ final class GitHubPullRequests {
             fields.numberOrNull("changed_files"),
             fields.text("html_url"),
             Mentions.parse(fields.text("title") + "\n" + fields.text("body")),
-            GitHubIssues.labels(fields));
+            GitHubIssues.labels(fields),
+            participants(fields));
     boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
     return List.of(
         pullRequest,
         PullRequestChange.of(
             pullRequest, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
+  }
+
+  private static Participants participants(Fields fields) {
+    return new Participants(
+        fields.values("assignees", "id"),
+        fields.values("requested_reviewers", "login"),
+        fields.values("requested_teams", "slug"),
+        fields.kind("requested_reviewers") == JsonValue.Kind.ARRAY);
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.provider.gitlab;
 
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import dev.hookline.provider.Actor;
@@ -9,6 +10,7 @@ import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ final class GitLabMergeRequests {
     object_attributes: id iid title description author_id state draft work_in_progress url
     object_attributes: created_at updated_at merged_at merge_commit_sha squash_commit_sha
     object_attributes: last_commit.id source_project_id source_branch target_branch
+    object_attributes: assignee_ids reviewer_ids
     """);
 
   private GitLabMergeRequests() {}
@@ -79,6 +82,12 @@ final class GitLabMergeRequests {
         /* changedFiles= */ null,
         fields.text("url"),
         Mentions.parse(fields.text("title") + "\n" + fields.text("description")),
-        GitLabIssues.labels(event.fields()));
+        GitLabIssues.labels(event.fields()),
+        new Participants(
+            fields.strings("assignee_ids"),
+            event.fields().values("reviewers", "username"),
+            /* requestedTeams= */ List.of(),
+            // GitLab leaves out an empty list of reviewers, but not that of their ids.
+            fields.kind("reviewer_ids") == JsonValue.Kind.ARRAY));
   }
 }

@@ -29,7 +29,8 @@ final class GitLabObjects {
           "work_item", ISSUE,
           "merge_request",
               new Reader(
-                  GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS)),
+                  GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS))
+                      .withValues("reviewers", "username"),
                   GitLabMergeRequests::read),
           "note", new Reader(tree(GitLabReviews.NOTE_PATHS), GitLabReviews::readNote),
           "deployment", new Reader(tree(GitLabDeployments.PATHS), GitLabDeployments::read),

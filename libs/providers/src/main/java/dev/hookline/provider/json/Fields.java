@@ -209,4 +209,9 @@ public final class Fields {
     Elements elements = arrays.get(absolute(array));
     return elements == null ? List.of() : elements.kept;
   }
+
+  /** Returns a string or an integer id of each of the array's {@link #elements}. */
+  public List<String> values(String array, String field) {
+    return elements(array).stream().map(element -> element.id(field)).toList();
+  }
 }

@@ -92,6 +92,11 @@ public final class PathTree {
     return this;
   }
 
+  /** Adds one field of each element of an array, for {@link Fields#values}. Returns this tree. */
+  public PathTree withValues(String array, String field) {
+    return withElements(array, List.of(field), element -> !element.id(field).isEmpty());
+  }
+
   Node root() {
     return root;
   }

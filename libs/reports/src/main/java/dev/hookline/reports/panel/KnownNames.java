@@ -94,8 +94,21 @@ public record KnownNames(ClickHouseClient clickhouse) {
     return Map.entry(fullName, ids.get(fullName));
   }
 
-  /** Returns the teams, as the provider or the catalog names them. */
+  /** Returns the teams that have members or own a service, and "no team" if there is any team. */
   public Set<String> teams(String org) {
+    Set<String> teams = teamsWithMembers(org);
+    teams.addAll(
+        names(
+            Sql.of("SELECT DISTINCT team FROM v_services WHERE org = {org:String} AND team <> ''")
+                .bind("org", org)));
+    if (!teams.isEmpty()) {
+      teams.add(PanelFilter.NO_TEAM);
+    }
+    return teams;
+  }
+
+  /** Returns the teams with past or present members, as the provider or the catalog names them. */
+  public Set<String> teamsWithMembers(String org) {
     return names(
         Sql.of("SELECT DISTINCT team FROM v_team_memberships WHERE org = {org:String}")
             .bind("org", org));

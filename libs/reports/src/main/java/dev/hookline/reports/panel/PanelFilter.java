@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param repo the repository's name, or empty for all repositories
  * @param repoId the repository's id, or 0 for all repositories
- * @param team empty for all teams
+ * @param team empty for all teams; {@link #NO_TEAM} for what counts for no team
  * @param service empty for all services
  * @param from the start of the range, inclusive
  * @param to the end of the range, exclusive
@@ -36,6 +36,9 @@ public record PanelFilter(
     Instant to,
     PeriodUnit period,
     ZoneId zone) {
+
+  /** The value of the team filter that selects the rows without a team. */
+  public static final String NO_TEAM = "no team";
 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ROOT);
@@ -83,7 +86,7 @@ public record PanelFilter(
     Map.Entry<String, Long> repo =
         values.containsKey("repo") ? names.repository(org, values.get("repo")) : Map.entry("", 0L);
     String team = values.getOrDefault("team", "");
-    if (!team.isEmpty()) {
+    if (!team.isEmpty() && !team.equals(NO_TEAM)) {
       KnownNames.validate("team", team, names.teams(org));
     }
     String service = values.getOrDefault("service", "");
@@ -199,7 +202,7 @@ public record PanelFilter(
     String scope =
         org
             + (repo.isEmpty() ? "" : ", " + repo)
-            + (team.isEmpty() ? "" : ", team " + team)
+            + (team.isEmpty() ? "" : (team.equals(NO_TEAM) ? ", " : ", team ") + team)
             + (service.isEmpty() ? "" : ", service " + service);
     String lastDay = DAY.format(to.minusMillis(1).atZone(zone));
     return "%s, %s to %s (%s)".formatted(scope, DAY.format(from.atZone(zone)), lastDay, zone);

@@ -6,9 +6,10 @@ public enum PeopleVisibility {
   VISIBLE;
 
   /**
-   * Returns whether a column is shown. Personal data is in columns that end with login or payload.
+   * Returns whether a column is shown. Personal data is in columns that end with login, logins or
+   * payload.
    */
   boolean shows(String column) {
-    return this == VISIBLE || !(column.endsWith("login") || column.endsWith("payload"));
+    return this == VISIBLE || !column.matches(".*(logins?|payload)");
   }
 }

@@ -45,8 +45,8 @@ public final class Warnings {
   private static final int MAX_NAMES = 3;
 
   /**
-   * A deployment outside production has no teams, so the repositories of a team stand for the team.
-   * An incident without a service may be about any team, repository or service.
+   * A deployment outside production may have no team, so the repositories of a team stand for the
+   * team. An incident without a service may be about any team, repository or service.
    *
    * <p>Each {@code may_have} test reads all versions of the rows, which costs far less than FINAL.
    * If it finds nothing, ClickHouse skips the scan with FINAL.
@@ -64,7 +64,7 @@ public final class Warnings {
                                               `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
                WHERE may_have_unclassified AND environment_decided_by = 'nobody' AND environment != '' AND succeeded_at IS NOT NULL
                  AND ({team:String} = '' OR repo_id IN (
-                   SELECT repo_id FROM fact_changes FINAL WHERE {team:String} != '' AND org = {org:String} AND has(teams, {team:String})))
+                   SELECT repo_id FROM fact_changes FINAL WHERE {team:String} != '' AND org = {org:String} AND has(if(empty(teams), ['no team'], teams), {team:String})))
                GROUP BY name)) AS deployments,
         (SELECT count() AS changes, countIf(link_method = 'time') AS guessed_changes
          FROM internal_dora_changes(org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
@@ -85,7 +85,7 @@ public final class Warnings {
         WHERE may_have_outsiders AND org = {org:String} AND author_kind != 'bot'
           AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
           AND ({service:String} = '' OR has(services, {service:String}))
-          AND ({team:String} = '' OR has(teams, {team:String})))
+          AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String})))
       """;
 
   /** The filter is that of the panel issue-summary. Only Jira has a company's own words. */
@@ -100,10 +100,10 @@ public final class Warnings {
           AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
           AND ({service:String} = '' OR (source, repo_id) IN (
             SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
-          AND ({team:String} = '' OR (source, assignee_id) IN (
+          AND ({team:String} = '' OR ({team:String} = 'no team') <> ((source, ifNull(assignee_id, '')) IN (
             SELECT a.source, a.account_id
             FROM v_accounts AS a JOIN v_team_memberships AS t ON a.org = t.org AND a.person = t.person
-            WHERE a.org = {org:String} AND t.team = {team:String})))
+            WHERE a.org = {org:String} AND has([t.team, 'no team'], {team:String})))))
       GROUP BY words ORDER BY issues DESC, words LIMIT 1000
       """;
 

@@ -121,6 +121,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
     return Json.of("id", id, "number", number, "html_url", url(), "title", title)
         .put("user", author.json(), "state", isOpen() ? "open" : "closed", "labels", labels)
         .put("assignee", assignee, "comments", comments)
+        .put("assignees", assignee == null ? List.of() : List.of(assignee))
         .put("created_at", createdAt, "updated_at", updatedAt, "closed_at", closedAt);
   }
 }

@@ -1,13 +1,14 @@
--- Open pull requests that are ready for review, with how long each has waited until a time.
+-- The pull requests that are open, ready and not approved, without those of bots. Each has waited for its next_actor
+-- from waiting_since until a time.
 --
---   SELECT title, waiting_working_seconds FROM v_open_pull_requests(at = now()) WHERE org = 'acme'
+--   SELECT title, next_actor, waiting_working_seconds FROM v_review_queue(at = now()) WHERE org = 'acme'
 --
 -- It adds waiting_seconds, waiting_working_seconds and is_working_day to the columns of v_pull_requests.
 -- The working time follows WorkingHours.secondsBetween, but reads only the local clock at both ends. If the clocks
 -- change within working hours, an open wait is off by that hour. The wait is exact once it has ended.
-CREATE VIEW ${database}.v_open_pull_requests AS
+CREATE VIEW ${database}.v_review_queue AS
 WITH
-    assumeNotNull(ready_at) AS wait_start,
+    assumeNotNull(waiting_since) AS wait_start,
     -- Both ends of the wait, in local seconds from the start of work on the Monday before 1970.
     arrayMap(
         time -> toInt64(toDateTime(toString(time, if(work_timezone = '', 'UTC', toString(work_timezone))), 'UTC'))
@@ -25,4 +26,4 @@ SELECT
     least(waiting_seconds, greatest(0, worked[2] - worked[1])) AS waiting_working_seconds,
     toBool(bitTest(work_days, weekdays[2])) AS is_working_day
 FROM ${database}.v_pull_requests
-WHERE state = 'open' AND NOT draft AND ready_at IS NOT NULL;
+WHERE next_actor IS NOT NULL AND author_kind <> 'bot';

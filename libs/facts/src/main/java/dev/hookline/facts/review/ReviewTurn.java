@@ -1,0 +1,112 @@
+package dev.hookline.facts.review;
+
+import dev.hookline.facts.graph.PullRequestHistory;
+import dev.hookline.facts.people.People;
+import dev.hookline.model.Participants;
+import dev.hookline.model.PullRequestChange;
+import dev.hookline.model.Review;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who must act next on a pull request that is open, ready and not approved.
+ *
+ * <p>The reviewers begin. A review or comment that does not approve passes the turn to the author.
+ * A push or a request for a review passes it back. So does a reply, unless changes are requested.
+ *
+ * @param nextActor author or reviewers; null for any other pull request
+ * @param waitingSince when that turn began
+ * @param requestedReviewerLogins who is asked for a review, and has not given it since
+ * @param knowsRequests false if no event lists the requested reviewers and teams
+ */
+public record ReviewTurn(
+    @Nullable String nextActor,
+    @Nullable Instant waitingSince,
+    List<String> requestedReviewerLogins,
+    List<String> requestedTeams,
+    boolean knowsRequests) {
+
+  private static final ReviewTurn NONE = new ReviewTurn(null, null, List.of(), List.of(), false);
+  private static final String AUTHOR = "author";
+  private static final String REVIEWERS = "reviewers";
+
+  /** Follows the states of a pull request, and all its reviews and comments. */
+  public static ReviewTurn of(
+      PullRequestHistory request, ReadyTime ready, List<Review> reviews, People people) {
+    Instant since = ready.readySince();
+    if (since == null) {
+      return NONE;
+    }
+    NavigableMap<Instant, String> turns = turnsOfReviewers(request.states());
+    Map<String, String> verdictByReviewer = new HashMap<>();
+    for (Review review :
+        reviews.stream().sorted(Comparator.comparing(Review::submittedAt)).toList()) {
+      if (ReviewTimes.counts(review, people)) {
+        if (!review.state().equals("commented")) {
+          verdictByReviewer.put(review.reviewerId(), review.state());
+        }
+        if (!review.state().equals("approved")) {
+          turns.put(review.submittedAt(), AUTHOR);
+        }
+      } else if (review.isByAuthor()
+          && !review.deleted()
+          && !verdictByReviewer.containsValue("changes_requested")) {
+        turns.put(review.submittedAt(), REVIEWERS);
+      }
+    }
+    Collection<String> verdicts = verdictByReviewer.values();
+    if (verdicts.contains("approved") && !verdicts.contains("changes_requested")) {
+      return NONE;
+    }
+    String actor = REVIEWERS;
+    for (Map.Entry<Instant, String> turn : turns.tailMap(since).entrySet()) {
+      if (!turn.getValue().equals(actor)) {
+        actor = turn.getValue();
+        since = turn.getKey();
+      }
+    }
+    Participants participants = request.latest().participants();
+    return new ReviewTurn(
+        actor,
+        since,
+        stillRequested(request, reviews, people),
+        participants.requestedTeams(),
+        participants.knowsRequests());
+  }
+
+  /** Returns the times of the pushes, and of the requests for a review. */
+  private static NavigableMap<Instant, String> turnsOfReviewers(List<PullRequestChange> states) {
+    NavigableMap<Instant, String> turns = new TreeMap<>();
+    for (int i = 1; i < states.size(); i++) {
+      PullRequestChange state = states.get(i);
+      if (state.action().equals("review_requested")
+          || !state.headSha().equals(states.get(i - 1).headSha())) {
+        turns.put(state.at(), REVIEWERS);
+      }
+    }
+    return turns;
+  }
+
+  /** A review ends its request, but only the next event of the pull request lists that. */
+  private static List<String> stillRequested(
+      PullRequestHistory request, List<Review> reviews, People people) {
+    List<String> logins =
+        new ArrayList<>(request.latest().participants().requestedReviewerLogins());
+    for (Review review : reviews) {
+      if (review.kind().equals("review")
+          && request.states().stream()
+              .allMatch(state -> state.at().isBefore(review.submittedAt()))) {
+        logins.remove(ReviewTimes.reviewerOf(review, people).login());
+      }
+    }
+    return List.copyOf(logins);
+  }
+}
