@@ -9,13 +9,13 @@ SELECT
 FROM
 (
     SELECT
-        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, merged_at, service, deployed_at,
+        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, issue_keys, merged_at, service, deployed_at,
         deployment_id, link_method, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds, counted, why_not
     FROM ${database}.fact_changes FINAL
     WHERE org = {org:String} AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))
     UNION ALL
     SELECT
-        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, merged_at, service, deployed_at,
+        source, repo_id, repo_name, kind, number, id, change_key, entity_id, url, title, teams, issue_keys, merged_at, service, deployed_at,
         deployment_id, link_method, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds, counted, why_not
     FROM ${database}.fact_shared_changes FINAL
     WHERE org = {org:String} AND {service:String} <> '' AND service = {service:String}

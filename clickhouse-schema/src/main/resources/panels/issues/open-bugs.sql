@@ -2,9 +2,11 @@
 -- order: 550
 -- chart: table
 -- about: Bugs that are open now. The time range does not apply. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog.
+-- explains: open-bugs
 SELECT
     ifNull(priority, 'none') AS bug_priority,
     count() AS open,
+    concat('explain:open-bugs:', bug_priority) AS open_link,
     countIf(due_at < now64(3)) AS overdue,
     quantileExactInclusive(0.5)(dateDiff('second', created_at, now64(3))) AS median_age_seconds,
     max(dateDiff('second', created_at, now64(3))) AS oldest_age_seconds

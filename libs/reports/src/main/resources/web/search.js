@@ -7,12 +7,6 @@ import { link, navigate, parameter } from "./url.js";
 const HINT =
   "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, or words of a title.";
 const TRUNCATED = "Only the newest results are listed. Add a word to find others.";
-const SINGLE_CHANGE = {
-  live: "is live",
-  "partly live": "is partly live",
-  reverted: "was reverted",
-  "rolled back": "was rolled back",
-};
 const form = document.querySelector("[role=search]");
 const box = form.elements.q;
 
@@ -23,7 +17,7 @@ export async function searchCards(org) {
   if (!q) return ["Search", [message(HINT)]];
   const result = await get("search", { org, q, tz: parameter("tz") });
   const title = `Search: ${plain(q, 60)}`;
-  const cards = resultCards(result, q);
+  const cards = await resultCards(result, q, org);
   if (cards.length === 0) {
     return [title, [message(result.message ?? `Nothing matches “${q}”. ${HINT}`)]];
   }
@@ -36,7 +30,7 @@ export async function searchCards(org) {
   ];
 }
 
-function resultCards({ issues, changes, deployments, incidents, tags }, q) {
+async function resultCards({ issues, changes, deployments, incidents, tags }, q, org) {
   // Only the search for its key finds all changes of a ticket.
   const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
   const ticketChanges = changes.filter(
@@ -46,59 +40,21 @@ function resultCards({ issues, changes, deployments, incidents, tags }, q) {
   const otherIssues = issues.filter((issue) => ticketChanges.length === 0 || issue !== ticket);
   const section = (title, items) => items.length > 0 && itemsCard({ title, items });
   return [
-    ticketChanges.length > 0 && issueCard(ticket, ticketChanges, tags),
+    ticketChanges.length > 0 && (await issueCard(ticket, ticketChanges, tags, org)),
     section("Changes", changeItems(otherChanges, tags)),
-    section(
-      "Tickets",
-      otherIssues.map((issue) => issueItem(issue, q)),
-    ),
+    section("Tickets", otherIssues.map(issueItem)),
     section("Deployments", deployments.map(deploymentItem)),
     section("Incidents", incidents.map(incidentItem)),
   ].filter(Boolean);
 }
 
-/** Says how many changes of a ticket are live. Reverts and closed pull requests do not deliver the ticket. */
-function progress(changes) {
-  const delivering = changes.filter(
-    (change) => change.state !== "closed" && !isRevert(change, changes),
-  );
-  if (delivering.length === 0) {
-    return changes.every(({ state }) => state === "closed")
-      ? "Nothing was merged for it."
-      : "It has only a revert that was reverted.";
-  }
-  const note =
-    delivering.length < changes.length ? " Reverts and closed pull requests are not counted." : "";
-  const warning = delivering.some(({ guess }) => guess) ? " That rests on a guess." : "";
-  return liveShare(delivering.map(({ state }) => state)) + warning + note;
-}
-
-function isRevert({ key, title, reverted_by }, changes) {
-  return (
-    changes.some((other) => other.reverted_by === key) || (reverted_by && /^Revert\b/i.test(title))
-  );
-}
-
-function liveShare(states) {
-  if (states.length === 1) return `Its change ${SINGLE_CHANGE[states[0]] ?? "is not live"}.`;
-  const live = states.filter((state) => state === "live").length;
-  const partly = states.filter((state) => state === "partly live").length;
-  const all = states.length === 2 ? "Both of its" : `All of its ${states.length}`;
-  const subject = live < states.length ? `${live || "None"} of its ${states.length}` : all;
-  const predicate = partly ? `fully live, and ${partly} partly` : "live";
-  return `${subject} changes ${live > 1 ? "are" : "is"} ${predicate}.`;
-}
-
-function issueCard({ key, title, status, url }, changes, tags) {
+async function issueCard({ key, title, status }, changes, tags, org) {
+  const { answer } = await get("issue", { org, id: key, tz: parameter("tz") });
   return element(
     "section",
     { class: "card trace ticket" },
-    element("h2", {}, linked(key, url), ": ", element("bdi", {}, plain(title))),
-    element(
-      "p",
-      { class: "answer" },
-      `${progress(changes)} The ticket's status is ${plain(status)}.`,
-    ),
+    element("h2", {}, linked(key, `issue:${key}`), ": ", element("bdi", {}, plain(title))),
+    element("p", { class: "answer" }, `${answer} The ticket's status is ${plain(status)}.`),
     itemList(changeItems(changes, tags)),
   );
 }
@@ -119,13 +75,11 @@ function waitText({ seconds, ongoing, label }) {
   return { value: duration(seconds) + (ongoing ? " so far" : ""), label: `longest wait, ${label}` };
 }
 
-/** A ticket that was found by its title leads to the search for its key, which lists its changes. */
-function issueItem({ key, title, status, url, created_at }, q) {
-  const target = key.toLowerCase() === q.toLowerCase() ? url : `issue:${key}`;
+function issueItem({ key, title, status, created_at }) {
   return {
     name: key,
     title,
-    link: target,
+    link: `issue:${key}`,
     status: { text: capitalized(status) },
     detail: `Created ${time(created_at)}`,
   };

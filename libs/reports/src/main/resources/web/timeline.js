@@ -2,6 +2,12 @@
 import { element } from "./dom.js";
 import { linked, plain } from "./items.js";
 
+const PARTS = {
+  coding: "Coding",
+  pickup: "Wait for the first review",
+  review: "In review",
+  deploy: "Deployment",
+};
 const percent = (position) => `${position * 100}%`;
 const placed = (from, to) => `--from: ${percent(from)}; --length: ${percent(to - from)}`;
 
@@ -9,6 +15,7 @@ const placed = (from, to) => `--from: ${percent(from)}; --length: ${percent(to -
 export function timelineCard({ span, ticks, weekends, lanes, notes }) {
   if (lanes.length === 0) return null;
   const isRunning = lanes.some(({ bars }) => bars.some((bar) => bar.running));
+  const hasChanges = lanes.some(({ kind }) => kind === "change");
   const key = (kind, text) => element("span", {}, element("i", { class: kind }), text);
   return element(
     "section",
@@ -21,6 +28,7 @@ export function timelineCard({ span, ticks, weekends, lanes, notes }) {
       element(
         "p",
         { class: "legend", "aria-hidden": "true" },
+        hasChanges && Object.entries(PARTS).map(([kind, text]) => key(`bar ${kind}`, text)),
         weekends.length > 0 && key("weekend", "Weekend"),
         isRunning && key("bar running", "Not over yet"),
       ),
@@ -94,6 +102,7 @@ function barView({ from, to, level, title, running, cutLeft, cutRight }) {
 }
 
 export function stepsCard({ steps }) {
+  if (steps.length === 0) return null;
   const head = (text, kind) => element("th", { scope: "col", class: kind }, text);
   return element(
     "section",

@@ -1,4 +1,4 @@
-// The pages of a change, a deployment and an incident, and the results of a search.
+// The pages of a ticket, a change, a deployment and an incident, and the results of a search.
 import { get } from "./api.js";
 import { element, replace } from "./dom.js";
 import { itemsCard, linked, plain, statusTag } from "./items.js";
@@ -7,7 +7,7 @@ import { APPLY, code, showCommand, snippet } from "./setup.js";
 import { stepsCard, timelineCard } from "./timeline.js";
 import { link, parameters } from "./url.js";
 
-export const TRACE_PAGES = ["change", "deployment", "incident", "search"];
+export const TRACE_PAGES = ["change", "deployment", "incident", "issue", "search"];
 
 /** The cards that are shown, each with its HTML as it was created. */
 const created = new WeakMap();
@@ -36,7 +36,7 @@ function update(shownCard, card) {
 async function objectCards(page, org) {
   const object = await get(page, { org, ...parameters("id", "tz") });
   const lists = object.sections.map(itemsCard);
-  const left = page === "change" ? 0 : 1; // the list of changes needs the wide column
+  const left = ["change", "issue"].includes(page) ? 0 : 1; // the list of changes needs the wide column
   return [
     plain(object.name),
     [
@@ -74,6 +74,7 @@ function summaryCard({ name, title, status, answer, url, entity }) {
 }
 
 function propertiesCard(properties) {
+  if (properties.every(({ values }) => values.length === 0)) return null;
   return element(
     "section",
     { id: "trace-properties", class: "card trace" },

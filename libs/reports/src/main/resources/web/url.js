@@ -6,6 +6,7 @@ const SUBJECTS = new Map([
   ["change", "id"],
   ["deployment", "id"],
   ["incident", "id"],
+  ["issue", "id"],
   ["search", "q"],
 ]);
 
@@ -34,12 +35,15 @@ export function link(changes) {
   return query({ page, ...filters(), ...subject, ...changes });
 }
 
-/** Returns the URL for a value of a link column, such as "change:KEY" or "team:NAME". Null if it leads nowhere. */
+/** Returns the URL for a value of a link column, such as "change:KEY", "team:NAME" or "explain:METRIC:SERIES". Null if it leads nowhere. */
 export function objectLink(value) {
   const [, kind, key] = /^(\w+):(.+)$/s.exec(value) ?? [];
   if (kind === "service" || kind === "team") return link({ page: "delivery", [kind]: key });
-  const page = kind === "issue" ? "search" : kind;
-  return SUBJECTS.has(page) ? link({ page, [SUBJECTS.get(page)]: key }) : null;
+  if (kind === "explain") {
+    const [, explain, series] = /^([^:]*):?(.*)$/s.exec(key);
+    return link({ explain, series });
+  }
+  return SUBJECTS.has(kind) ? link({ page: kind, [SUBJECTS.get(kind)]: key }) : null;
 }
 
 /** Navigates without reloading the page. */

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
  *   <li>Columns that end with login, logins or payload are hidden, unless people are visible.
  *   <li>{@code X_link} links the column X to an object, such as {@code change:KEY}. {@code link}
- *       does so for the first column. {@code url} is the row's address at its provider.
+ *       does so for the first column. {@code url} is the row's address at its provider. {@code
+ *       explain:METRIC:SERIES} links to the rows behind a number.
  *   <li>A list with a LIMIT has its full length in {@code all_rows}.
  *   <li>The class Headlines of libs/reports describes the columns of a value panel.
  * </ul>

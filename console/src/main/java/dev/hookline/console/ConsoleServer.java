@@ -99,9 +99,9 @@ public final class ConsoleServer implements AutoCloseable {
     addCached(javalin, "explain", PanelApi::explain);
     addCached(javalin, "search", PanelApi::search);
     addCached(javalin, "events", PanelApi::events);
-    addCached(javalin, "change", PanelApi::change);
-    addCached(javalin, "deployment", PanelApi::deployment);
-    addCached(javalin, "incident", PanelApi::incident);
+    for (String kind : PanelApi.TRACE_PAGES.keySet()) {
+      addCached(javalin, kind, (panels, parameters) -> panels.trace(kind, parameters));
+    }
     routes.get(
         "/api/payload",
         request -> send(request, panels(request).payload(parameters(request)).getBytes(UTF_8)));

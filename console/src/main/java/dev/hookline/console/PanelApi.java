@@ -32,6 +32,17 @@ import java.util.stream.Stream;
 
 /** The API's endpoints that read ClickHouse. Each takes the request's query parameters. */
 final class PanelApi {
+  static final Map<String, BiFunction<TraceReader, String, Optional<TracePage>>> TRACE_PAGES =
+      Map.of(
+          "change",
+          TraceReader::change,
+          "deployment",
+          TraceReader::deployment,
+          "incident",
+          TraceReader::incident,
+          "issue",
+          TraceReader::issue);
+
   private static final int MAX_CANDIDATES = 200;
 
   private final PeopleVisibility people;
@@ -123,27 +134,14 @@ final class PanelApi {
         PanelFilter.parse(parameters, names, Instant.now()), required(parameters, "entity"));
   }
 
-  TracePage change(Map<String, String> parameters) {
-    return trace(parameters, "change", TraceReader::change);
-  }
-
-  TracePage deployment(Map<String, String> parameters) {
-    return trace(parameters, "deployment", TraceReader::deployment);
-  }
-
-  TracePage incident(Map<String, String> parameters) {
-    return trace(parameters, "incident", TraceReader::incident);
-  }
-
-  private TracePage trace(
-      Map<String, String> parameters,
-      String kind,
-      BiFunction<TraceReader, String, Optional<TracePage>> findPage) {
+  /** Reads the page of one of the {@link #TRACE_PAGES}. */
+  TracePage trace(String kind, Map<String, String> parameters) {
     Instant now = Instant.now();
     PanelFilter filter = PanelFilter.parse(parameters, names, now);
     TraceReader pages =
         new TraceReader(names.clickhouse(), filter.org(), people, filter.zone(), now);
-    return findPage
+    return TRACE_PAGES
+        .get(kind)
         .apply(pages, required(parameters, "id"))
         .orElseThrow(
             () ->

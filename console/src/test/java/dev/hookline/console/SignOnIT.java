@@ -199,13 +199,15 @@ class SignOnIT {
     return requests;
   }
 
-  /** Returns the parameter for an object of the page of a change, a deployment or an incident. */
+  /** Returns the parameter for an object of the page of a change, a deployment or the like. */
   private static String idFor(String path) {
     String kind = path.replace("/api/", "");
-    if (!List.of("change", "deployment", "incident").contains(kind)) {
+    if (!PanelApi.TRACE_PAGES.containsKey(kind)) {
       return "";
     }
-    String query = "SELECT argMax(%s_key, entity_id) FROM v_%1$ss".formatted(kind);
+    String order = kind.equals("issue") ? "id" : "entity_id";
+    String query =
+        "SELECT encodeURLComponent(argMax(%s_key, %s)) FROM v_%1$ss".formatted(kind, order);
     return "&id=" + database.analyst().text(query, "TSVRaw").strip();
   }
 

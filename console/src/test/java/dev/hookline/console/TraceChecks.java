@@ -68,7 +68,7 @@ abstract class TraceChecks {
     browser.awaitText("dialog[open] table", "ready_for_review");
     browser.click("dialog button");
     browser.awaitTrue("!location.search.includes('entity') && location.search.includes('id=')");
-    follow("#trace-properties a[href*='page=search']", "Search");
+    follow("#trace-properties a[href*='page=issue']", "SHOP-1");
   }
 
   @Test
@@ -81,7 +81,9 @@ abstract class TraceChecks {
     assertThat(browser.texts(".ticket .wait").get(1))
         .isEqualTo("6 d longest wait, for the first review");
     console.assertAccessible();
-    follow(".ticket li:last-child a", "acme/shop#1");
+    follow(".ticket h2 a", "SHOP-1");
+    console.assertAccessibleInBothThemes();
+    follow(".items li:first-child a", "acme/shop#1");
 
     search("SHOP-2");
     browser.awaitText(".ticket", "Its change was reverted.");
@@ -98,6 +100,9 @@ abstract class TraceChecks {
     assertHarmless();
     follow(".items a[href*='page=change']", "acme/hostile#1");
     assertHarmless();
+    follow("#trace-properties a[href*='page=issue']", "SHOP-4");
+    assertHarmless();
+    follow(".items a[href*='page=change']", "acme/hostile#1");
     follow("#trace-steps a[href*='page=deployment']", "Deployment of acme/hostile");
     assertHarmless();
     console.assertAccessible();

@@ -39,7 +39,7 @@ class WhereCommandIT {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation team = new SimulatedOrganisation("acme", 1, webhooks::add);
     User ada = team.user("ada");
-    team.jiraProject("SHOP").titledIssue(ada, hour(0), "Gift cards", "Story", "High");
+    team.jiraProject("SHOP").titledIssue(ada, hour(0), "Gift cards", "Story", "High", null);
     SimulatedRepository shop = team.repository("shop");
     SimulatedPullRequest live =
         shop.pullRequest(

@@ -90,7 +90,9 @@ abstract class FactStoreFixture {
         title.isEmpty(),
         "",
         "",
-        List.of());
+        List.of(),
+        "",
+        "");
   }
 
   DeploymentStatus deployment(String environment) {

@@ -171,7 +171,9 @@ final class RandomChanges {
         random.nextInt(6) == 0,
         "",
         "",
-        List.of(pick(SERVICES)));
+        List.of(pick(SERVICES)),
+        "",
+        "");
   }
 
   /** Most transitions agree on the category of a status. */

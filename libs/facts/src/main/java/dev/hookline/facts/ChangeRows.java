@@ -98,6 +98,7 @@ final class ChangeRows {
         row.number(),
         row.title(),
         row.author().teams(),
+        row.issueKeys(),
         row.mergedAt(),
         shipment.deployment(),
         leadTime,

@@ -139,7 +139,9 @@ class NamesTest {
         false,
         "",
         resolution,
-        List.of(component));
+        List.of(component),
+        "",
+        "");
   }
 
   private static DeploymentReport deployed(String service, String repository, int second) {

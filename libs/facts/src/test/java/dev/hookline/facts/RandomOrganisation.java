@@ -192,7 +192,9 @@ final class RandomOrganisation {
             false,
             "",
             "",
-            List.of(pick(SERVICES)));
+            List.of(pick(SERVICES)),
+            "",
+            "");
     return random.nextBoolean()
         ? Map.of("issue" + id, issue)
         : Map.of("closed" + id, IssueTransition.closed(issue, at.plusSeconds(36_000)));

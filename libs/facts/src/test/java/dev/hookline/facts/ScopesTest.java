@@ -189,7 +189,9 @@ class ScopesTest {
         false,
         "",
         "",
-        List.of());
+        List.of(),
+        "",
+        "");
   }
 
   private static Origin from(String source) {

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param url its page
  * @param resolution Jira: name of its resolution, such as Won't Do; may be empty
  * @param components Jira: names of its components
+ * @param parentKey its epic, or the issue that it is a part of, such as SHOP-3 or acme/shop#3; may
+ *     be empty
+ * @param parentTitle Jira: title of that parent; may be empty
  */
 public record Issue(
     Origin origin,
@@ -48,7 +51,9 @@ public record Issue(
     boolean deleted,
     String url,
     String resolution,
-    List<String> components)
+    List<String> components,
+    String parentKey,
+    String parentTitle)
     implements RepositoryObject {
 
   public Issue {
@@ -65,5 +70,7 @@ public record Issue(
     url = Limits.url(url);
     resolution = Limits.text(resolution);
     components = Limits.list(components);
+    parentKey = Limits.text(parentKey);
+    parentTitle = Limits.text(parentTitle);
   }
 }

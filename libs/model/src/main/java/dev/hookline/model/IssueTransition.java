@@ -3,12 +3,12 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A change of the status or the resolution of an issue.
+ * A change of the status, the resolution or the epic link of an issue.
  *
  * @param repoId repository or project
  * @param issueId issue
  * @param at when it changed
- * @param field status, resolution or {@link #INITIAL_STATUS}
+ * @param field status, resolution, {@link #INITIAL_STATUS} or {@link #EPIC_LINK}
  * @param fromId id of the old value
  * @param toId id of the new value
  * @param fromName name of the old value
@@ -31,6 +31,12 @@ public record IssueTransition(
    * Marks a row that holds the first status of a new issue, with its category, instead of a change.
    */
   public static final String INITIAL_STATUS = "initial_status";
+
+  /**
+   * Marks a change of Jira Data Center's Epic Link, whose names are keys. The issue has the link in
+   * a custom field with another id on each server, so only the changelog tells it.
+   */
+  public static final String EPIC_LINK = "epic_link";
 
   public IssueTransition {
     field = Limits.text(field);

@@ -3,9 +3,13 @@ package dev.hookline.factstore.history;
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.JiraIssue;
+import dev.hookline.simulator.organisation.JiraProject;
+import dev.hookline.simulator.organisation.JiraProject.Parent;
 import dev.hookline.simulator.organisation.JiraStatus;
 import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
+import java.time.Instant;
+import java.util.List;
 
 /** Issues of GitHub and Jira, and runs of workflows. */
 final class IssueHistories {
@@ -17,6 +21,7 @@ final class IssueHistories {
 
   static void addTo(Histories histories) {
     addIssues(histories);
+    addEffort(histories);
     addIncidents(histories);
     addRuns(histories);
   }
@@ -70,6 +75,85 @@ final class IssueHistories {
               "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 3600");
           h.expectExplanation("time-in-status", "value, why_not = ''", "3600 1", "10800 1");
         });
+  }
+
+  private static void addEffort(Histories histories) {
+    histories.add(
+        "each shipped change counts once, for the type and the epic of its ticket",
+        h -> {
+          JiraProject jira = h.company.jiraProject("SHOP");
+          Instant early = at("1 09:00");
+          jira.titledIssue(h.ada, early, "Pay", "Story", "High", new Parent("PLAN-1", "Wallets"));
+          jira.titledIssue(h.ada, early, "Form", "Sub-task", "High", new Parent("SHOP-1", "Pay"));
+          jira.titledIssue(h.ada, early, "Lost", "Sub-task", "High", new Parent("SHOP-99", "?"));
+          jira.issue(h.ada, at("1 08:00"), "Bug", "High");
+          jira.titledIssue(h.ada, early, "Search", "Epic", "High", null);
+          h.deploy("2 08:00", h.push("2 07:00"));
+          List<String> branches =
+              List.of(
+                  "SHOP-1",
+                  "SHOP-2",
+                  "SHOP-3",
+                  "SHOP-1-SHOP-4",
+                  "SHOP-5",
+                  "SHOP-77",
+                  "SHOP-1-SHOP-77",
+                  "tidy");
+          for (int i = 0; i < branches.size(); i++) {
+            h.merged("3 1" + i + ":00", "3 1" + i + ":30", branches.get(i));
+          }
+          h.deploy("4 09:00", h.shop.head());
+          h.merged("5 10:00", "5 11:00", "SHOP-1-not-shipped");
+          h.expectDora(
+              "changes",
+              "repo_id = 0, team = '', period = '', tz = 'UTC', `from` = '2026-03-01', `to` = '2026-04-01'",
+              "9");
+          h.expectPanel(
+              "effort-by-type",
+              "issue_type, changes",
+              "Bug 1",
+              "Epic 1",
+              "No ticket 2",
+              "Story 3",
+              "Sub-task 1",
+              "Ticket not known 1");
+          h.expectPanel(
+              "effort-by-epic",
+              "epic, title, changes",
+              "No known epic - 2",
+              "No ticket - 2",
+              "PLAN-1 Wallets 3",
+              "SHOP-5 Search 1",
+              "Ticket not known - 1");
+        });
+    histories.add(
+        "the parent is GitHub's parent issue, or the last Epic Link of Jira Data Center",
+        h -> {
+          String url = "\"html_url\":\"" + h.shop.issue(h.ada, at("2 09:00"), "Task").url() + "\"";
+          h.replace(
+              url,
+              url + ",\"parent_issue_url\":\"https://api.github.com/repos/acme/plan/issues/7\"");
+          linkEpic(h, 1, 3, "'to':'91','toString':'DC-91'");
+          linkEpic(h, 1, 4, "'from':'91','to':'92','toString':'DC-92'");
+          linkEpic(h, 2, 3, "'to':'91','toString':'DC-91'");
+          linkEpic(h, 2, 4, "'from':'91','to':null,'toString':null");
+          h.expect(
+              "SELECT parent_key FROM v_issues ORDER BY issue_key", "DC-92", "-", "acme/plan#7");
+          h.expect("SELECT count() FROM v_issue_transitions", "0");
+        });
+  }
+
+  private static void linkEpic(GoldenHistory h, int number, int day, String values) {
+    h.receive(
+        "jira",
+        "jira:issue_updated",
+        day + " 09:00",
+        """
+        {'issue':{'id':'%d','key':'DC-%1$d','fields':{'project':{'id':'5','key':'DC'},
+          'created':'2026-03-02T09:00:00.000+0000','updated':'2026-03-0%dT09:00:00.000+0000'}},
+         'changelog':{'id':'%1$d%2$d','items':[{'field':'Epic Link','fieldtype':'custom',%s}]}}
+        """
+            .formatted(number, day, values));
   }
 
   private static void addIncidents(Histories histories) {

@@ -52,9 +52,8 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       Collection<Issue> issues,
       Collection<IssueTransition> transitions,
       StatusCategories categories) {
-    Map<Long, List<IssueTransition>> historyByIssue =
+    Map<Long, List<IssueTransition>> transitionsByIssue =
         transitions.stream()
-            .filter(transition -> !transition.field().equals(IssueTransition.INITIAL_STATUS))
             .sorted(BY_TIME)
             .collect(Collectors.groupingBy(IssueTransition::issueId));
     List<IssueFact> issueRows = new ArrayList<>();
@@ -62,14 +61,13 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     for (Issue issue : issues.stream().sorted(Comparator.comparingLong(Issue::id)).toList()) {
       if (!issue.deleted()) {
         String key = keyOf(issue, project);
+        List<IssueTransition> ownTransitions =
+            transitionsByIssue.getOrDefault(issue.id(), List.of());
         List<IssueTransitionFact> history =
-            history(
-                issue,
-                key,
-                historyByIssue.getOrDefault(issue.id(), List.of()),
-                categories.byStatus());
+            history(issue, key, ownTransitions, categories.byStatus());
+        String parentKey = parentKey(issue, ownTransitions);
         transitionRows.addAll(history);
-        issueRows.add(row(new Resolution(issue, history), key, project, catalog));
+        issueRows.add(row(new Resolution(issue, history), key, parentKey, project, catalog));
       }
     }
     return new IssueFacts(List.copyOf(issueRows), List.copyOf(transitionRows));
@@ -84,6 +82,9 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     List<IssueTransitionFact> rows = new ArrayList<>();
     for (IssueTransition transition : transitions) {
       boolean isStatus = transition.field().equals("status");
+      if (!isStatus && !transition.field().equals("resolution")) {
+        continue;
+      }
       Instant since = lastChangeOfField.put(transition.field(), transition.at());
       rows.add(
           new IssueTransitionFact(
@@ -104,7 +105,19 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     return rows;
   }
 
-  private static IssueFact row(Resolution resolution, String key, String project, Catalog catalog) {
+  /** Returns the issue's parent, or else its last epic link; empty if it has neither. */
+  private static String parentKey(Issue issue, List<IssueTransition> transitions) {
+    String epic = "";
+    for (IssueTransition transition : transitions) {
+      if (transition.field().equals(IssueTransition.EPIC_LINK)) {
+        epic = transition.toName();
+      }
+    }
+    return issue.parentKey().isEmpty() ? epic : issue.parentKey();
+  }
+
+  private static IssueFact row(
+      Resolution resolution, String key, String parentKey, String project, Catalog catalog) {
     Issue issue = resolution.issue();
     Instant resolvedAt = resolution.resolvedAt();
     String whyNot = resolution.whyNot(catalog.issues().dropped());
@@ -118,6 +131,9 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         issue.title(),
         orNull(issue.type()),
         isBug(issue, catalog),
+        issue.isSubtask(),
+        orNull(parentKey),
+        orNull(issue.parentTitle()),
         orNull(issue.priority()),
         issue.status(),
         resolution.category(),

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param project GitHub: newest name of the repository; Jira: project key
  * @param type such as Bug; null if it has none
  * @param isBug whether its type or a label is in the catalog's issues.bugs
+ * @param isSubtask whether it is a sub-task of another issue
+ * @param parentKey its epic, or the issue that it is a part of; null if none is known
+ * @param parentTitle Jira: title of that parent; null if the issue's events do not have it
  * @param priority such as High; null if it has none
  * @param status GitHub: open or closed; Jira: name of the status
  * @param category new, indeterminate (in progress) or done
@@ -36,6 +39,9 @@ public record IssueFact(
     String title,
     @Nullable String type,
     boolean isBug,
+    boolean isSubtask,
+    @Nullable String parentKey,
+    @Nullable String parentTitle,
     @Nullable String priority,
     String status,
     String category,

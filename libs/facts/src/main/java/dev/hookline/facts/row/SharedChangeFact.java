@@ -22,6 +22,7 @@ public record SharedChangeFact(
     @Nullable Long number,
     String title,
     List<String> teams,
+    List<String> issueKeys,
     Instant mergedAt,
     FirstDeployment deployment,
     LeadTime leadTime,

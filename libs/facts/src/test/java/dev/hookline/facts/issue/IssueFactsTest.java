@@ -165,7 +165,9 @@ class IssueFactsTest {
             false,
             "",
             "",
-            List.of());
+            List.of(),
+            "",
+            "");
 
     assertThat(IssueFacts.compute(CATALOG, "SHOP", List.of(issue), List.of()).issues())
         .extracting(IssueFact::isBug)
@@ -204,7 +206,9 @@ class IssueFactsTest {
         false,
         "",
         resolution,
-        List.of());
+        List.of(),
+        "",
+        "");
   }
 
   private static IssueTransition change(

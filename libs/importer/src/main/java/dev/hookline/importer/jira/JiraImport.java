@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class JiraImport {
   private static final String FIELDS =
       "summary,description,project,issuetype,priority,labels,status,resolution,resolutiondate,"
-          + "components,created,updated,duedate,creator,reporter,assignee,comment";
+          + "components,parent,created,updated,duedate,creator,reporter,assignee,comment";
 
   /** Jira Cloud retries a failed delivery for some hours at most. */
   private static final Duration REDELIVERY_WINDOW = Duration.ofDays(1);

@@ -11,6 +11,8 @@ import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads an issue, and the transition if it was closed or reopened. */
 final class GitHubIssues {
@@ -18,8 +20,10 @@ final class GitHubIssues {
       PathTree.paths(
           """
     issue: id number title body state state_reason html_url created_at updated_at closed_at
-    issue: type.name assignee.id milestone.due_on pull_request.url
+    issue: type.name assignee.id milestone.due_on pull_request.url parent_issue_url
     """);
+
+  private static final Pattern API_URL = Pattern.compile("/repos/([^/]+/[^/]+)/issues/(\\d+)$");
 
   private GitHubIssues() {}
 
@@ -69,7 +73,9 @@ final class GitHubIssues {
             deleted,
             fields.text("html_url"),
             /* resolution= */ "",
-            /* components= */ List.of());
+            /* components= */ List.of(),
+            keyOf(fields.text("parent_issue_url")),
+            /* parentTitle= */ "");
     return switch (action) {
       case "closed" ->
           List.of(
@@ -78,6 +84,12 @@ final class GitHubIssues {
       case "reopened" -> List.of(issue, IssueTransition.reopened(issue, updatedAt.get()));
       default -> List.of(issue);
     };
+  }
+
+  /** Returns a key such as acme/shop#3 for an issue's URL in the REST API, or else nothing. */
+  private static String keyOf(String url) {
+    Matcher matcher = API_URL.matcher(url);
+    return matcher.find() ? matcher.group(1) + "#" + matcher.group(2) : "";
   }
 
   private static String closeReason(String reason) {

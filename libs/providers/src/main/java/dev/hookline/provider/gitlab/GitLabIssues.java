@@ -69,7 +69,9 @@ final class GitLabIssues {
             /* deleted= */ moved,
             fields.text("url"),
             /* resolution= */ "",
-            /* components= */ List.of());
+            /* components= */ List.of(),
+            /* parentKey= */ "",
+            /* parentTitle= */ "");
     return switch (event.action()) {
       case "closed" ->
           List.of(issue, IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt)));

@@ -1,17 +1,20 @@
 package dev.hookline.provider.jira;
 
+import dev.hookline.model.IssueTransition;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
-/** Reads the items of a changelog that change the status or the resolution. */
+/** Reads the items of a changelog that change the status, the resolution or the epic link. */
 final class JiraChangelog {
   private static final String ITEMS = "changelog.items";
   private static final String STATUS = "status";
   private static final String RESOLUTION = "resolution";
+  private static final Set<String> FIELDS = Set.of(STATUS, RESOLUTION, IssueTransition.EPIC_LINK);
 
   private JiraChangelog() {}
 
@@ -19,10 +22,10 @@ final class JiraChangelog {
     return tree.withElements(
         ITEMS,
         List.of("field", "fieldId", "fieldtype", "from", "to", "fromString", "toString"),
-        item -> field(item).equals(STATUS) || field(item).equals(RESOLUTION));
+        item -> FIELDS.contains(field(item)));
   }
 
-  /** Returns the last item for the status and the last for the resolution, by field. */
+  /** Returns the last item for each field. */
   static Map<String, Fields> transitions(Fields fields) {
     Map<String, Fields> items = new LinkedHashMap<>();
     fields.elements(ITEMS).forEach(item -> items.put(field(item), item));
@@ -40,15 +43,16 @@ final class JiraChangelog {
   }
 
   /**
-   * Returns the id of the changed field; empty for a custom field without an id. Old Server
+   * Returns the id of the changed field; empty for most custom fields without an id. Old Server
    * payloads have no fieldId, and a custom field can have any name, such as Status.
    */
   private static String field(Fields item) {
     if (!item.id("fieldId").isEmpty()) {
       return item.id("fieldId");
     }
-    return item.string("fieldtype").equals("custom")
-        ? ""
-        : item.id("field").toLowerCase(Locale.ROOT);
+    if (item.string("fieldtype").equals("custom")) {
+      return item.string("field").equals("Epic Link") ? IssueTransition.EPIC_LINK : "";
+    }
+    return item.id("field").toLowerCase(Locale.ROOT);
   }
 }

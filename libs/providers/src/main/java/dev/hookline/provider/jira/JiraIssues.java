@@ -25,7 +25,7 @@ final class JiraIssues {
     issue: id key self
     issue.fields: summary description created updated duedate resolutiondate labels
     issue.fields: issuetype.name issuetype.subtask priority.name resolution.name
-    issue.fields: status.id status.name status.statusCategory.key
+    issue.fields: status.id status.name status.statusCategory.key parent.key parent.fields.summary
     issue.fields: assignee assignee.accountId assignee.key assignee.name
     """);
 
@@ -90,7 +90,9 @@ final class JiraIssues {
               fields.string("resolution.name"),
               fields.elements("components").stream()
                   .map(component -> component.string("name"))
-                  .toList()));
+                  .toList(),
+              fields.string("parent.key"),
+              fields.text("parent.fields.summary")));
     }
     objects.addAll(transitions(event, origin, id, updatedAt.get()));
     return objects;

@@ -6,14 +6,11 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.reports.query.AsyncQuery;
 import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeStatus;
+import dev.hookline.reports.trace.ChangeStatusReader;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,26 +19,6 @@ public final class Search {
 
   /** The maximum length of each list of a result. */
   public static final int MAX_RESULTS = 50;
-
-  // Both queries name the scopes, which are in the primary key, so they read few rows.
-  private static final String DEPLOYMENT_STATUS =
-      """
-      SELECT change_key, why_not, deployment_keys, live_services, pending_services,
-          is_certainly_live, reverted_at, reverted_by,
-          ifNull(link_method, '') = 'time' OR change_key IN (
-              SELECT change_key FROM fact_shared_changes FINAL
-              WHERE org = {org:String} AND scope IN {scopes:Array(String)}
-                  AND change_key IN {keys:Array(String)} AND link_method = 'time') AS is_guess
-      FROM fact_changes FINAL
-      WHERE org = {org:String} AND scope IN {scopes:Array(String)} AND change_key IN {keys:Array(String)}
-      """;
-  private static final String DEPLOYMENTS =
-      """
-      SELECT deployment_key, service, sha, is_sha_guessed, succeeded_at AS live_at
-      FROM fact_deployments FINAL
-      WHERE org = {org:String} AND scope IN {scopes:Array(String)}
-          AND deployment_key IN {keys:Array(String)} AND succeeded_at IS NOT NULL
-      """;
 
   /** Turns a reference such as shop#12 into acme/store#12, if acme/store was called shop. */
   private static final String RENAMED =
@@ -52,9 +29,6 @@ public final class Search {
       HAVING max(endsWith(lower(concat('/', name, {number:String})), {name:String}))
       ORDER BY ALL LIMIT 50
       """;
-
-  /** Keeps a list of keys within the size limit of a query parameter. */
-  private static final int KEYS_PER_QUERY = 200;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -96,7 +70,8 @@ public final class Search {
         Stream.concat(matches(SearchTarget.PULL_REQUESTS).stream(), commits.get().stream())
             .sorted(Comparator.comparing((ResultRow row) -> row.time("created_at")).reversed())
             .toList();
-    List<ChangeStatus> statuses = readStatuses(changes.stream().limit(MAX_RESULTS).toList());
+    List<ChangeStatus> statuses =
+        new ChangeStatusReader(clickhouse, org).read(changes.stream().limit(MAX_RESULTS).toList());
     List<List<ResultRow>> lists =
         List.of(changes, issues.get(), deployments.get(), incidents.get());
     return new SearchResult(
@@ -133,38 +108,6 @@ public final class Search {
     return withKey.isEmpty() ? matches(SearchTarget.ISSUES) : withKey;
   }
 
-  /** Reads where the merged changes are deployed. */
-  private List<ChangeStatus> readStatuses(List<ResultRow> changes) {
-    List<String> scopes = changes.stream().map(row -> row.text("scope")).distinct().toList();
-    Stream<String> mergedKeys =
-        changes.stream().filter(row -> row.has("merged_at")).map(row -> row.text("change_key"));
-    Map<String, ResultRow> statusByChange =
-        rowsByKey(Sql.of(DEPLOYMENT_STATUS).bind("scopes", scopes), "change_key", mergedKeys);
-    Stream<String> deploymentKeys =
-        statusByChange.values().stream().flatMap(row -> row.texts("deployment_keys").stream());
-    Map<String, ResultRow> deploymentsByKey =
-        rowsByKey(Sql.of(DEPLOYMENTS).bind("scopes", scopes), "deployment_key", deploymentKeys);
-
-    List<ChangeStatus> statuses = new ArrayList<>();
-    for (ResultRow row : changes) {
-      ResultRow change =
-          row.has("merged_at")
-              ? row.join(statusByChange.getOrDefault(row.text("change_key"), row))
-              : ResultRow.MISSING;
-      List<ResultRow> deployments =
-          change.texts("deployment_keys").stream()
-              .map(deploymentsByKey::get)
-              .filter(Objects::nonNull)
-              .sorted(
-                  Comparator.comparing((ResultRow deployment) -> deployment.time("live_at"))
-                      .thenComparing(deployment -> deployment.text("service")))
-              .toList();
-      statuses.add(
-          new ChangeStatus(change, row.has("number") ? row : ResultRow.MISSING, deployments));
-    }
-    return statuses;
-  }
-
   private List<ResultRow> matches(SearchTarget target) {
     String condition = query.conditions().get(target);
     return condition == null ? List.of() : matches(target, condition);
@@ -175,18 +118,6 @@ public final class Search {
     Sql select =
         target.newestMatches(condition).bindAll(query.parameters()).bind("renamed", renamed);
     return ResultRow.query(clickhouse, select.bind("org", org).bind("limit", MAX_RESULTS + 1));
-  }
-
-  private Map<String, ResultRow> rowsByKey(Sql select, String keyColumn, Stream<String> keys) {
-    List<String> distinctKeys = keys.distinct().toList();
-    Map<String, ResultRow> rows = new HashMap<>();
-    for (int i = 0; i < distinctKeys.size(); i += KEYS_PER_QUERY) {
-      List<String> batch =
-          distinctKeys.subList(i, Math.min(distinctKeys.size(), i + KEYS_PER_QUERY));
-      ResultRow.query(clickhouse, select.bind("org", org).bind("keys", batch))
-          .forEach(row -> rows.put(row.text(keyColumn), row));
-    }
-    return rows;
   }
 
   /** Maps each column to the record component of the same name. */

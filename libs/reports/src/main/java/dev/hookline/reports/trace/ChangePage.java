@@ -7,7 +7,6 @@ import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Status;
-import java.util.Comparator;
 import java.util.List;
 
 /** The page of a pull request or a direct commit: is it live, and where did it wait longest? */
@@ -36,7 +35,7 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
         /* corrections= */ List.of());
   }
 
-  private static Status tag(ChangeState state, ChangeStatus status) {
+  static Status tag(ChangeState state, ChangeStatus status) {
     if (state == ChangeState.MERGED && status.pendingServices().isEmpty()) {
       return new Status("Merged", "");
     }
@@ -86,11 +85,7 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
   private String liveClause(ChangeStatus status) {
     return (status.isProbablyLive() ? "Probably live in " : "Live in ")
         + Wording.names(status.liveServices())
-        + status.liveDeployments().stream()
-            .map(deployment -> deployment.time("live_at"))
-            .max(Comparator.naturalOrder())
-            .map(since -> " since " + wording.time(since))
-            .orElse("");
+        + wording.since(status.liveDeployments().stream());
   }
 
   private static String listIfAny(String prefix, List<String> services) {

@@ -29,6 +29,10 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       scope, change_key, source, repo_id, repo_name, number, id, leftUTF8(title, 400) AS title, url,
       author_login, author_kind, teams, services, issue_keys, assistant, counted, why_not,
       first_commit_at, merged_at, coding_seconds, pickup_seconds, review_seconds, lead_seconds""";
+  private static final String PULL_REQUEST_COLUMNS =
+      """
+      state, draft, base_ref, head_ref, head_sha, commit_shas, created_at, ready_at,
+      first_review_at, approved_at, closed_at, additions, deletions, changed_files""";
   private static final String DEPLOYMENT_COLUMNS =
       """
       scope, deployment_key, source, repo_name, deployment_id, service, environment, state, method,
@@ -39,6 +43,10 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       """
       incident_key, source, incident_id, issue_key, leftUTF8(title, 400) AS title, services, service,
       opened_at, resolved_at, deployment_key, link_method, counted, why_not, url, entity_id, correction""";
+  private static final String ISSUE_COLUMNS =
+      """
+      scope, id, issue_key, leftUTF8(title, 400) AS title, type, priority, status, category, created_at,
+      resolved_at, lead_seconds, parent_key, leftUTF8(parent_title, 400) AS parent_title, url""";
 
   ResultRow change(String key) {
     String columns =
@@ -52,11 +60,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   ResultRow pullRequest(String key) {
-    String columns =
-        """
-        state, draft, base_ref, head_ref, head_sha, commit_shas, created_at, ready_at,
-        first_review_at, approved_at, closed_at, additions, deletions, changed_files""";
-    return byKey("fact_pull_requests", "change_key", key, CHANGE_COLUMNS, columns);
+    return byKey("fact_pull_requests", "change_key", key, CHANGE_COLUMNS, PULL_REQUEST_COLUMNS);
   }
 
   ResultRow deployment(String key) {
@@ -65,6 +69,50 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
 
   ResultRow incident(String key) {
     return byKey("fact_incidents", "incident_key", key, INCIDENT_COLUMNS);
+  }
+
+  ResultRow issue(String key) {
+    return byKey("fact_issues", "issue_key", key, ISSUE_COLUMNS);
+  }
+
+  /** Returns the newest issues whose parent has one of the keys. */
+  List<ResultRow> childrenOf(List<String> keys) {
+    return newest("fact_issues", ISSUE_COLUMNS, "parent_key IN {keys:Array(String)}", keys);
+  }
+
+  /** Returns the newest pull requests and the newest direct commits that name one of the issues. */
+  List<List<ResultRow>> changesNaming(List<String> keys) {
+    String condition = "hasAny(issue_keys, {keys:Array(String)})";
+    return List.of(
+        newest("fact_pull_requests", CHANGE_COLUMNS + ", " + PULL_REQUEST_COLUMNS, condition, keys),
+        newest(
+            "fact_changes",
+            CHANGE_COLUMNS + ", merged_at AS created_at",
+            "kind = 'commit' AND " + condition,
+            keys));
+  }
+
+  private List<ResultRow> newest(
+      String table, String columns, String condition, List<String> keys) {
+    String query =
+        """
+        SELECT %1$s, count() OVER () AS total FROM %2$s FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND %3$s)
+        WHERE %3$s
+        ORDER BY created_at DESC, row_id LIMIT {max_listed:UInt32}
+        """;
+    return rowsForKeys(Sql.of(query.formatted(columns, table, condition)), keys);
+  }
+
+  List<ResultRow> statusChangesOf(ResultRow issue) {
+    String query =
+        """
+        SELECT at, from_name, to_name, from_category, to_category FROM fact_issue_transitions FINAL
+        WHERE org = {org:String} AND scope = {scope:String} AND id = {id:UInt64} AND field = 'status'
+        ORDER BY at LIMIT {max_drawn:UInt32}
+        """;
+    return rows(bindColumns(query, issue, "scope", "id"));
   }
 
   private ResultRow byKey(String table, String keyColumn, String key, String... columns) {

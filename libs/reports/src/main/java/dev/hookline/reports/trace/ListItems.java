@@ -86,6 +86,20 @@ record ListItems(Wording wording) {
             + (resolved == null ? "" : ", resolved after " + Wording.duration(opened, resolved)));
   }
 
+  Section issues(String title, List<ResultRow> issues) {
+    return section(
+        title,
+        issues,
+        "",
+        issue ->
+            new Item(
+                issue.text("issue_key"),
+                "issue:" + issue.text("issue_key"),
+                issue.text("title"),
+                new Status(issue.text("status"), ""),
+                ""));
+  }
+
   private static Section section(
       String title, List<ResultRow> rows, String ifEmpty, Function<ResultRow, Item> item) {
     long total = ResultRow.total(rows);

@@ -1,5 +1,6 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.clients.Numbers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +37,8 @@ public final class TimelineBuilder {
   /**
    * A row of the drawing.
    *
-   * @param kind ticket, coding, pickup, review, deploy, failure, reviews, runs or event
+   * @param kind ticket, coding, pickup, review, deploy, failure, reviews, runs, event or change.
+   *     The level of a change's bar is the kind of its wait
    * @param value its duration or count
    */
   public record Lane(String kind, Label label, String value, boolean longest, List<Bar> bars) {}
@@ -98,9 +100,26 @@ public final class TimelineBuilder {
 
   /** Adds a lane with one wait, which still runs if it has no end. */
   void addWait(String kind, Label label, Instant from, @Nullable Instant to) {
-    String value =
-        Wording.duration(from, to == null ? wording.now() : to) + (to == null ? " so far" : "");
-    addLane(kind, label, value, false, List.of(period(from, to)));
+    addLane(kind, label, List.of(period(from, to)));
+  }
+
+  /**
+   * Adds a lane with the time that its periods cover. They must be in the order of their starts.
+   */
+  void addLane(String kind, Label label, List<Period> periods) {
+    long seconds = 0;
+    Instant covered = periods.get(0).from;
+    for (Period period : periods) {
+      seconds += Wording.seconds(Collections.max(List.of(covered, period.from)), endOf(period));
+      covered = Collections.max(List.of(covered, endOf(period)));
+    }
+    boolean isRunning = periods.stream().anyMatch(period -> period.to == null);
+    addLane(
+        kind,
+        label,
+        Numbers.duration((double) seconds) + (isRunning ? " so far" : ""),
+        false,
+        periods);
   }
 
   Period period(Instant from, @Nullable Instant to) {

@@ -38,6 +38,11 @@ public final class TraceReader {
         .map(records -> new ChangePage(records, wording, people).page());
   }
 
+  /** Reads a ticket by its {@code issue_key}. A key that only others name has a page too. */
+  public Optional<TracePage> issue(String key) {
+    return IssuePage.read(facts, key, wording).map(IssuePage::page);
+  }
+
   /** Reads a deployment by its {@code deployment_key}. */
   public Optional<TracePage> deployment(String key) {
     return Optional.of(facts.deployment(key))

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Puts times, names and reasons into words, for a reader in one time zone. */
 public record Wording(ZoneId zone, Instant now) {
@@ -50,6 +51,15 @@ public record Wording(ZoneId zone, Instant now) {
   String time(Instant time) {
     ZonedDateTime local = time.atZone(zone);
     return (local.getYear() == now.atZone(zone).getYear() ? THIS_YEAR : OTHER_YEAR).format(local);
+  }
+
+  /** Returns " since" with the time of the last deployment; empty if there is none. */
+  String since(Stream<ResultRow> deployments) {
+    return deployments
+        .map(deployment -> deployment.time("live_at"))
+        .max(Instant::compareTo)
+        .map(last -> " since " + time(last))
+        .orElse("");
   }
 
   static long seconds(Instant from, Instant to) {

@@ -171,6 +171,26 @@ class PanelsIT {
             rows(chart, filter).stream().map(chartRow -> chartRow.get(series).value()).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"effort-by-type, changes", "effort-by-epic, changes", "open-bugs, open"})
+  void eachCountLeadsToAsManyRows(String panel, String column) {
+    for (PanelFilter filter : List.of(filter("acme"), filter("acme", "team", "shop"))) {
+      assertThat(rows(panel, filter))
+          .isNotEmpty()
+          .allSatisfy(
+              row -> {
+                String[] link = row.get(column + "_link").text().split(":", 3);
+                Sql query = filter.bind(Panels.explanations().get(link[1]).totalSql());
+                assertThat(
+                        client
+                            .query(query.bind("series", link[2]))
+                            .at("/data/0/counted_rows")
+                            .asLong())
+                    .isEqualTo(row.get(column).value().asLong());
+              });
+    }
+  }
+
   @Test
   void aCountIsNotComparedWithATimeThatTheDataCoversOnlyPartly() {
     Map<String, Cell> runs = rows("ci-summary", filter("acme", "from", "2026-01-12")).get(0);

@@ -30,9 +30,9 @@ final class SearchedHistory {
     for (int i = 0; i < 12; i++) {
       jira.issue(ada, hour(0), "Story", "High");
     }
-    jira.titledIssue(ada, hour(0), "Gift cards", "Story", "High");
+    jira.titledIssue(ada, hour(0), "Gift cards", "Story", "High", null);
     for (int i = 0; i < 51; i++) {
-      jira.titledIssue(ada, hour(1), "Follow up on SHOP-2", "Story", "High");
+      jira.titledIssue(ada, hour(1), "Follow up on SHOP-2", "Story", "High", null);
     }
     SimulatedPullRequest live =
         shop.pullRequest(ada, hour(1), "shop-1-prices", inside, commit(1, "Test"));

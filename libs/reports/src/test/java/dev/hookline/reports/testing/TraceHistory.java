@@ -6,6 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
+import dev.hookline.simulator.organisation.JiraProject.Parent;
 import dev.hookline.simulator.organisation.JiraStatus;
 import dev.hookline.simulator.organisation.SimulatedCommit;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
@@ -104,7 +105,9 @@ public final class TraceHistory {
 
   /** shop#2 for SHOP-2 goes live, and shop#3 reverts it. */
   private void addRevert() {
-    project.issue(author, at(10, "08:00"), "Story", "High");
+    project.titledIssue(
+        author, at(10, "08:00"), "Cache", "Story", "High", new Parent("PLAN-1", "Speed"));
+    project.issue(author, at(10, "08:00"), "Bug", "Low");
     SimulatedCommit cache = commit(at(10, "09:00"), "cart/a", "Cache the basket");
     shop.pullRequest(author, at(10, "11:00"), "shop-2-cache", cache)
         .merge(reviewer, at(10, "11:20"), MergeMethod.SQUASH);
@@ -146,7 +149,10 @@ public final class TraceHistory {
 
   private void addHostile() {
     SimulatedRepository hostile = acme.repository("hostile");
-    SimulatedCommit commit = hostile.commit(author, at(3, "09:00"), "a").message(HOSTILE);
+    project.titledIssue(
+        author, at(3, "08:00"), HOSTILE, "Sub-task", "Low", new Parent("SHOP-9", HOSTILE));
+    SimulatedCommit commit =
+        hostile.commit(author, at(3, "09:00"), "a").message("SHOP-4 " + HOSTILE);
     SimulatedPullRequest request =
         hostile.pullRequest(author, at(3, "10:00"), "b".repeat(250), commit);
     hostile

@@ -190,11 +190,51 @@ class TraceReaderIT {
   }
 
   @Test
+  void aTicketHasItsStatusesAndItsChanges() {
+    TracePage page = reader.issue("SHOP-1").orElseThrow();
+
+    assertThat(page.answer()).isEqualTo("1 of its 2 changes is fully live, and 1 partly.");
+    assertThat(page.timeline().lanes())
+        .map(lane -> lane.label().text() + " " + lane.value().replaceFirst(".* so far", "so far"))
+        .containsExactly(
+            "To Do 365 d 23 h",
+            "In Progress 8 d 6 h",
+            "acme/shop#1 6 d 23 h",
+            "acme/shop#4 so far");
+    assertThat(steps(page))
+        .containsExactly(
+            "Ticket created",
+            "Status: In Progress",
+            "acme/shop#1 merged",
+            "Deployed to cart acme/shop#1",
+            "Deployed to web acme/shop#1",
+            "Status: Done",
+            "acme/shop#4 merged",
+            "Deployed to cart acme/shop#4");
+    assertThat(reader.issue("SHOP-3").orElseThrow().answer())
+        .isEqualTo("No pull request or commit names it.");
+  }
+
+  @Test
+  void anEpicWithoutEventsHasTheChangesOfItsTickets() {
+    TracePage page = reader.issue("PLAN-1").orElseThrow();
+
+    assertThat(page.title()).isEqualTo("Speed");
+    assertThat(page.answer())
+        .startsWith("Its change was reverted.")
+        .endsWith("No event of the ticket itself is known.");
+    assertThat(items(page))
+        .map(TracePage.Item::name)
+        .containsExactly("acme/shop#2", "acme/shop#3", "SHOP-2");
+  }
+
+  @Test
   void hiddenPeopleAreOnNoPageAndInNoSearchResult() {
     TraceReader hidden = reader(TraceHistory.ORG, PeopleVisibility.HIDDEN);
     List<Object> results =
         List.of(
             hidden.change(key(1)).orElseThrow(),
+            hidden.issue("SHOP-1").orElseThrow(),
             hidden.deployment(keyOfStep("Deployed to web")).orElseThrow(),
             hidden.incident(keyOfStep("Incident opened")).orElseThrow(),
             Search.find(analyst, TraceHistory.ORG, "SHOP-1", ZoneOffset.UTC, now));
@@ -208,6 +248,8 @@ class TraceReaderIT {
     assertThat(reader.change("'\\\0")).isEmpty();
     assertThat(reader.deployment("'\\\0")).isEmpty();
     assertThat(reader.incident("'\\\0")).isEmpty();
+    assertThat(reader.issue("'\\\0")).isEmpty();
+    assertThat(reader("other", PeopleVisibility.VISIBLE).issue("SHOP-1")).isEmpty();
     assertThat(reader("other", PeopleVisibility.VISIBLE).change(key(1))).isEmpty();
   }
 

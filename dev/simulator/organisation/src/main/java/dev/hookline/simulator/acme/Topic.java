@@ -1,8 +1,10 @@
 package dev.hookline.simulator.acme;
 
+import dev.hookline.simulator.organisation.JiraProject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a ticket and its pull requests are about.
@@ -58,6 +60,29 @@ record Topic(String type, String summary, List<String> changes, String part) {
       Task | Rotate the credentials of the * | Read the secrets of the * from the vault
       Task | Fix the flaky tests of the * | Use a fixed clock in the tests of the *
       """;
+
+  /**
+   * The epics, each with words of its tickets' summaries. They are in a project that sends no
+   * webhooks, so they take no ids and no random numbers.
+   */
+  private static final List<String> EPICS =
+      List.of(
+          "Sell in more countries | Dutch | Switzerland | each country | currency",
+          "Marketplace and business customers | marketplace | business | loyalty",
+          "New storefront | Redesign | Dark mode | design system | keyboard | Screen readers",
+          "Ready for the sale season | sale season | peak hours | outages | faster | is slow",
+          "Pass the security audit | audit trail | credentials | email addresses");
+
+  /** Returns the epic of the ticket; null if it has none. */
+  JiraProject.@Nullable Parent epic() {
+    for (int i = 0; i < EPICS.size(); i++) {
+      List<String> cells = List.of(EPICS.get(i).split(" \\| ", -1));
+      if (cells.stream().skip(1).anyMatch(summary::contains)) {
+        return new JiraProject.Parent("PLAN-" + (i + 1), cells.get(0));
+      }
+    }
+    return null;
+  }
 
   /** Returns each kind of work for each part of a service. */
   static List<Topic> allOf(ServiceProfile service) {

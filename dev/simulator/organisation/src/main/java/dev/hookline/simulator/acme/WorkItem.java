@@ -43,7 +43,9 @@ final class WorkItem {
       gitHubIssue = service.repository.titledIssue(reporter, at, topic.summary(), topic.type());
     } else {
       String priority = scheduler.pick(PRIORITIES);
-      jiraIssue = service.jira.titledIssue(reporter, at, topic.summary(), topic.type(), priority);
+      jiraIssue =
+          service.jira.titledIssue(
+              reporter, at, topic.summary(), topic.type(), priority, topic.epic());
     }
   }
 

@@ -2,9 +2,13 @@ package dev.hookline.simulator.organisation;
 
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A project in Jira Cloud. */
 public final class JiraProject {
+
+  /** The epic of an issue, or the story of a sub-task. */
+  public record Parent(String key, String summary) {}
 
   private final SimulatedOrganisation organisation;
   private final String key;
@@ -29,20 +33,31 @@ public final class JiraProject {
    */
   public JiraIssue issue(
       User reporter, Instant at, String type, String priority, String... labels) {
-    return titledIssue(
-        reporter, at, type + " " + key + "-" + (lastNumber + 1), type, priority, labels);
+    String summary = type + " " + key + "-" + (lastNumber + 1);
+    return titledIssue(reporter, at, summary, type, priority, null, labels);
   }
 
   /** Creates an issue with this summary. */
   public JiraIssue titledIssue(
-      User reporter, Instant at, String summary, String type, String priority, String... labels) {
+      User reporter,
+      Instant at,
+      String summary,
+      String type,
+      String priority,
+      @Nullable Parent parent,
+      String... labels) {
     String issueKey = key + "-" + ++lastNumber;
     Json fields =
         Json.of("summary", summary, "labels", List.of(labels))
             .put("project", Json.of("id", Long.toString(id), "key", key, "name", key))
-            .put("issuetype", Json.of("name", type), "priority", Json.of("name", priority))
+            .put("issuetype", Json.of("name", type, "subtask", type.equals("Sub-task")))
+            .put("priority", Json.of("name", priority))
             .put("created", JiraIssue.time(at))
             .put("creator", reporter.jiraJson(), "reporter", reporter.jiraJson());
+    if (parent != null) {
+      fields.put(
+          "parent", Json.of("key", parent.key, "fields", Json.of("summary", parent.summary)));
+    }
     return new JiraIssue(organisation, reporter, at, issueKey, fields);
   }
 }

@@ -1,0 +1,100 @@
+package dev.hookline.reports.trace;
+
+import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.trace.ChangeWaits.Wait;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Period;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The timeline of a ticket: a lane for each status, and a lane for each change. */
+final class IssueTimeline {
+  private final Wording wording;
+  private final TimelineBuilder timeline;
+  private final Map<String, List<Period>> periodsByStatus = new LinkedHashMap<>();
+
+  IssueTimeline(Wording wording) {
+    this.wording = wording;
+    this.timeline = new TimelineBuilder(wording);
+  }
+
+  TimelineBuilder.Drawing draw(
+      ResultRow issue, List<ResultRow> statusChanges, List<ChangeStatus> changes) {
+    if (issue.exists()) {
+      addStatuses(issue, statusChanges);
+    }
+    periodsByStatus.forEach(
+        (status, periods) ->
+            timeline.addLane("ticket", new Label(status, "status of the ticket"), periods));
+    changes.forEach(this::addChange);
+    // Otherwise the changes have the focus, so a year in the backlog leaves room for them.
+    if (changes.isEmpty()) {
+      timeline.focusOn(issue.timeOrNull("created_at"));
+      timeline.focusOn(issue.timeOrNull("resolved_at"));
+    }
+    return timeline.draw();
+  }
+
+  private void addStatuses(ResultRow issue, List<ResultRow> statusChanges) {
+    Instant since = issue.time("created_at");
+    timeline.addStep(since, "Ticket created");
+    String status = null;
+    boolean hasGap = false;
+    for (ResultRow change : statusChanges) {
+      hasGap |= !follows(status, change.text("from_name"), change.text("from_category"));
+      addStatus(change.text("from_name"), since, change.time("at"));
+      since = change.time("at");
+      status = change.text("to_name");
+      timeline.addStep(since, "Status: " + status);
+    }
+    boolean endsInStatus = follows(status, issue.text("status"), issue.text("category"));
+    if (!endsInStatus) {
+      timeline.addStep(issue.timeOrNull("resolved_at"), "Resolved");
+    } else if (!issue.text("category").equals("done")) {
+      addStatus(issue.text("status"), since, null);
+    }
+    if (hasGap || !endsInStatus) {
+      timeline.addNote(
+          "A change of its status may be missing, so a status can look too long or be left out.");
+    }
+  }
+
+  /**
+   * Returns whether a status is the one that the last change set, or else can be a first status.
+   */
+  private static boolean follows(@Nullable String lastSet, String status, String category) {
+    return lastSet == null ? category.isEmpty() || category.equals("new") : lastSet.equals(status);
+  }
+
+  private void addStatus(String status, Instant from, @Nullable Instant to) {
+    periodsByStatus
+        .computeIfAbsent(status, name -> new ArrayList<>())
+        .add(timeline.period(from, to));
+  }
+
+  private void addChange(ChangeStatus change) {
+    ResultRow row = change.row();
+    String name = Wording.changeName(row);
+    String link = "change:" + row.text("change_key");
+    List<Period> periods = new ArrayList<>();
+    for (Wait wait : ChangeWaits.of(change, wording.now())) {
+      timeline.focusOn(wait.from());
+      timeline.focusOn(wait.to());
+      String title = wait.label().text() + ": " + timeline.period(wait.from(), wait.to()).title();
+      periods.add(new Period(wait.from(), wait.to(), wait.kind(), title));
+    }
+    timeline.addLane("change", new Label(name, row.text("title"), link), periods);
+    String outcome = change.change().exists() ? change.mergeVerb() : "closed";
+    timeline.addStep(change.endedAt(), "", new Label(name + " " + outcome, "", link));
+    timeline.addStep(row.timeOrNull("reverted_at"), "bad", new Label(name + " reverted", "", link));
+    for (ResultRow deployment : change.deployments()) {
+      Label label =
+          new Label("Deployed to " + deployment.text("service"), name, ListItems.link(deployment));
+      timeline.addStep(deployment.time("live_at"), "good", label);
+    }
+  }
+}
