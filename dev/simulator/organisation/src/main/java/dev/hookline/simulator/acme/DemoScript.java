@@ -138,7 +138,7 @@ final class DemoScript {
     AcmeService warehouse = company.service("warehouse");
     Instant from = morningOf(AcmeHistory.WEEKS - 1, 1);
     Instant until = morningOf(AcmeHistory.WEEKS + 1, 0);
-    scheduler.at(from.minus(Duration.ofDays(7)), at -> warehouse.deployer.freezeUntil(until));
+    scheduler.at(from.minus(Duration.ofDays(14)), at -> warehouse.deployer.freezeUntil(until));
     scheduleTicket(
         from,
         "Story | Count stock by scanner, to go live after the stocktake | Add scanner counts to the stock sync",
