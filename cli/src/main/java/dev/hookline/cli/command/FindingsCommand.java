@@ -39,7 +39,7 @@ public final class FindingsCommand implements Callable<Integer> {
       SELECT * EXCEPT (org, computed_at) FROM v_findings
       WHERE org = {org:String}
         AND ({service:String} = '' OR has(services, {service:String}))
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({team:String} = '' OR has(if(empty(teams) AND notEmpty(services), ['no team'], teams), {team:String}))
       ORDER BY position
       """;
 

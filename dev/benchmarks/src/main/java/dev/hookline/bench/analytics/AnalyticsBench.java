@@ -11,6 +11,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.findings.FindingStore;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
@@ -110,6 +111,7 @@ public final class AnalyticsBench extends Benchmark {
       reportDelays("a deployment", probe.measure(DEPLOYMENTS), 3);
       // After the deployments, so that the facts have new parts, as they have on a working day.
       progress("reading the panels, the search and the pages");
+      measureFindings(stack.clickHouse().pid());
       new ReadTimes(analyst, report).measure();
       measureIdle(stack.clickHouse().pid());
       measureMonorepo(probe, GcLog.start(worker.pid(), directory.log("worker-gc")));
@@ -153,6 +155,18 @@ public final class AnalyticsBench extends Benchmark {
     for (String view : List.of("v_pull_requests", "v_deployments", "v_workflow_runs")) {
       report.add("rows of " + view, (double) countRows(analyst, view));
     }
+  }
+
+  /** Computes the findings at the end of the history, in a JVM that has not done so before. */
+  private void measureFindings(long clickHousePid) {
+    long ownPid = ProcessHandle.current().pid();
+    long startNanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid);
+    writer.execute(Sql.of("TRUNCATE TABLE findings"));
+    new FindingStore(writer).update(ORG, GeneratedHistory.END);
+    long nanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid) - startNanos;
+    report.atMost("all findings: CPU with that of ClickHouse, s", (double) nanos / 1e9, 10);
+    report.add("all findings: series", (double) countRows(analyst, "internal_series"));
+    report.add("rows of v_findings", (double) countRows(analyst, "v_findings"));
   }
 
   private void measureIdle(long clickHousePid) throws InterruptedException {

@@ -1,0 +1,154 @@
+package dev.hookline.reports.panel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.findings.FindingStore;
+import dev.hookline.reports.setup.CatalogDocument;
+import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.simulator.acme.AcmeHistory;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The findings, from the facts to {@code v_findings}. Each test has its own organisations. */
+class FindingsIT {
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Instant MONDAY = Instant.parse("2026-12-21T00:30:00Z");
+
+  /** A deployment each day until 40 days ago. Those of the last 50 days before that failed. */
+  private static final String DEPLOYMENTS =
+      """
+      INSERT INTO fact_deployments (org, row_id, service, succeeded_at, counted, failed)
+      SELECT {org:String}, number, 'shop', toDateTime('2026-12-21', 'UTC') - (40 + number) * 86400, true, number < 50
+      FROM numbers(200)
+      """;
+
+  private static ClickHouseClient client;
+
+  @BeforeAll
+  static void migrate() {
+    client = MigratedDatabase.empty(SERVERS.clickHouse()).writer();
+  }
+
+  @Test
+  void theDemoHasItsStoryAndNothingElseOnEachDayOfTheWeek() {
+    Path catalog = Path.of(System.getProperty("hookline.root"), "conf/demo-catalog.yaml");
+    SimulatedDatabase database =
+        new SimulatedDatabase(client)
+            .applyCatalog("acme", CatalogDocument.load(catalog).json().toString());
+    List<Webhook> webhooks =
+        new AcmeHistory(LocalDate.parse("2026-12-21")).until(MONDAY.plus(Duration.ofDays(7)));
+    Instant sentUntil = Instant.MIN;
+
+    for (int day : List.of(0, 3, 6)) {
+      Instant from = sentUntil;
+      Instant now = MONDAY.plus(Duration.ofDays(day));
+      database
+          .add(
+              "acme", webhooks.stream().filter(w -> !w.at().isBefore(from) && w.at().isBefore(now)))
+          .computeFacts();
+      sentUntil = now;
+
+      // The main reviewer of payments leaves on Friday, 9 October.
+      List<String> findings = findings("acme", now, "subject, kind, metric, since, stage, detail");
+      assertThat(findings.get(0))
+          .matches("payments \\| shift \\| lead-time \\| 2026-10-(04|05|11|12|18|19) .* pickup .*")
+          .contains("its main reviewer stopped, and one person now gives");
+      assertThat(findings.get(1)).startsWith("warehouse | stall");
+      assertThat(findings)
+          .filteredOn(finding -> finding.contains("| shift |"))
+          .allMatch(
+              finding ->
+                  finding.matches("(payments|finance) .*|warehouse . shift . deployment-f.*"));
+    }
+  }
+
+  @Test
+  void failuresFromBeforeTheFirstIncidentAreNotKnown() {
+    run(DEPLOYMENTS, "rollbacks");
+    run(DEPLOYMENTS, "pager");
+    run("INSERT INTO fact_incidents (org, opened_at) SELECT {org:String}, '2026-09-20'", "pager");
+
+    assertThat(findings("rollbacks", MONDAY, "metric")).containsExactly("change-failure-rate");
+    assertThat(findings("pager", MONDAY, "metric")).isEmpty();
+  }
+
+  @Test
+  void anOldCloneIsNotStalled() {
+    for (String source : List.of("git", "github")) {
+      run(DEPLOYMENTS.replace("number < 50", "false"), source);
+      run(
+          """
+          INSERT INTO fact_changes (org, source, pending_services, merged_at)
+          SELECT {org:String}, {org:String}, ['shop'], '2026-11-11 12:00:00'""",
+          source);
+    }
+
+    assertThat(findings("git", MONDAY, "text")).isEmpty();
+    assertThat(findings("github", MONDAY, "text"))
+        .containsExactly("Since 11 November, shop has not deployed, and 1 change waits.");
+  }
+
+  @Test
+  void onlyJobsThatAreOftenFlakyOrWaitLongAreNamed() {
+    run(
+        """
+        INSERT INTO fact_workflow_jobs (org, row_id, repo_name, workflow, job, conclusion, finished_at, queued_seconds, run_seconds, is_flaky)
+        SELECT {org:String}, number, 'acme/shop', 'CI', ['e2e', 'gpu', 'lint', 'nightly'][number % 4 + 1] AS job, 'failure',
+            toDateTime('2026-12-20', 'UTC') - number * 600, if(job IN ('gpu', 'nightly'), 900, 5), if(job = 'nightly', 7200, 600),
+            job = 'e2e' AND number < 124 OR job = 'lint' AND number < 24
+        FROM numbers(800)""",
+        "ci");
+
+    assertThat(findings("ci", MONDAY, "text, detail"))
+        .containsExactly(
+            "Since 23 November, the job \"gpu\" of acme/shop usually waits 15 min for a runner."
+                + " | It ran 200 times in the workflow \"CI\", and waited 2 d 2 h in all.",
+            "Since 23 November, the job \"e2e\" of acme/shop failed and then passed on the same commit 31 times."
+                + " | It ran 200 times in the workflow \"CI\", and these failures took 5 h 10 min.");
+  }
+
+  @Test
+  void findingsAreDueOnceAnHourAndOnlyWhileTheFactsAreCurrent() {
+    run("INSERT INTO fact_progress SELECT {org:String}, now() + INTERVAL 1 DAY", "due");
+    run("INSERT INTO fact_progress SELECT {org:String}, now() + INTERVAL 1 DAY", "recent");
+    run("INSERT INTO findings (org, computed_at) SELECT {org:String}, now() - 3700", "due");
+    run("INSERT INTO findings (org, computed_at) SELECT {org:String}, now() - 1800", "recent");
+    run(
+        "ALTER TABLE fact_progress DELETE WHERE org = {org:String} SETTINGS mutations_sync = 1",
+        "");
+    run("INSERT INTO fact_progress SELECT {org:String}, now() - 600", "behind");
+
+    new FindingStore(client).updateDue();
+
+    assertThat(
+            client.strings(
+                Sql.of(
+                    "SELECT org FROM findings WHERE org IN ('due', 'recent', 'behind') AND computed_at > now() - 600")))
+        .containsExactly("due");
+  }
+
+  private static void run(String sql, String org) {
+    client.execute(Sql.of(sql).bind("org", org));
+  }
+
+  private static List<String> findings(String org, Instant now, String columns) {
+    new FindingStore(client).update(org, now);
+    String query =
+        "SELECT concatWithSeparator(' | ', %s) FROM v_findings WHERE org = {org:String} ORDER BY position";
+    return client.strings(Sql.of(query.formatted(columns)).bind("org", org));
+  }
+}
