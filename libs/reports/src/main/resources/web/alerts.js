@@ -2,6 +2,7 @@
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
 import { capitalized, element, folded, replaceIfChanged } from "./dom.js";
+import { captionViews } from "./panel.js";
 import { tableView } from "./table.js";
 import { parameter } from "./url.js";
 
@@ -31,11 +32,13 @@ function cell(value, ...view) {
 }
 
 function card(kind, title, about, ...content) {
+  const [caption, explainButton] = captionViews({ title, about });
+  const actions = element("div", { class: "actions" }, explainButton);
   return element(
     "section",
     { class: `card ${kind}` },
-    element("div", { class: "title" }, element("h2", {}, title)),
-    element("p", {}, about),
+    element("div", { class: "title" }, element("h2", {}, title), actions),
+    caption,
     ...content,
   );
 }
@@ -55,7 +58,7 @@ function tableCard(kind, title, about, units, rows) {
     about,
     folded(tableView(table, title, (row, i) => row[i].view)),
   );
-  created.firstChild.append(element("div", { class: "actions" }, csvButton(table, title)));
+  created.querySelector(".actions").prepend(csvButton(table, title));
   return created;
 }
 
@@ -103,14 +106,14 @@ function tableCards({ messages, destinations, rules }) {
     tableCard(
       "wide",
       "Last alerts",
-      "The newest 50 of all organisations, with times in UTC. “hookline outbox retry ID” sends a failed one again.",
+      "The newest 50 of all organisations, in UTC. “hookline outbox retry ID” sends a failed alert again.",
       { message: null, state: null, destination: null, created: null, attempts: null },
       messages.map(messageRow),
     ),
     tableCard(
       "table",
       "Destinations",
-      "Where alerts go. While Kafka is down, events wait in webhook-events.",
+      "Where the outbox sends its messages. While Kafka is down, accepted events wait for the destination webhook-events.",
       {
         destination: null,
         pending: "NUMBER",
@@ -122,7 +125,7 @@ function tableCards({ messages, destinations, rules }) {
     tableCard(
       "table",
       "Alert rules",
-      "One SQL file each. “hookline alerts test RULE” shows what a rule would send.",
+      "Each rule is one SQL file. “hookline alerts test RULE” shows what a rule would send.",
       { rule: null, state: null, detail: null },
       rules.map(ruleRow),
     ),
@@ -132,7 +135,7 @@ function tableCards({ messages, destinations, rules }) {
 /** Replaces only the cards that have changed. */
 function show(response) {
   const cards = response.problem
-    ? [card("wide", "Alerts", response.problem)]
+    ? [card("wide", "Alerts", "The alerts are not known.", element("p", {}, response.problem))]
     : tableCards(response);
   if (alertCards.children.length !== cards.length) alertCards.replaceChildren(...cards);
   cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));

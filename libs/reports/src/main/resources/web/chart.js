@@ -64,7 +64,7 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
       row[note]?.value ? ` (${row[note].value}) ` : " ",
       row[title]?.value,
     );
-    const segments = parts.map((i) => ({ ...row[i], name: seriesName(columns[i]) }));
+    const segments = parts.map((i) => ({ ...row[i], name: capitalized(columns[i].label) }));
     const amount = row[lead]?.text ?? `${(total(row) / divisor).toFixed(1)}${unit}`;
     return element(
       "li",
@@ -75,7 +75,7 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
     );
   }
   const keys = parts.map((i, n) =>
-    element("span", { style: `--key: var(--series-${n % 4})` }, seriesName(columns[i])),
+    element("span", { style: `--key: var(--series-${n % 4})` }, capitalized(columns[i].label)),
   );
   return element(
     "div",
@@ -142,16 +142,12 @@ function axisText({ name, label }, text) {
     : `${MONTHS[month - 1]} ${year}`;
 }
 
-function seriesName({ label }) {
-  return capitalized(label.replace(/^p(\d0)$/, "$1th percentile"));
-}
-
 function tooltip(columns, row, isRunning) {
   return element(
     "div",
     { class: "tooltip" },
     columns.flatMap((column, i) => [
-      element("span", {}, seriesName(column)),
+      element("span", {}, capitalized(column.label)),
       element("strong", {}, row[i].text, i === 0 && isRunning && ", so far"),
     ]),
   );
@@ -165,7 +161,11 @@ function series(panel, { columns, rows }, divisor, running) {
       value: value === null ? null : value / divisor,
       column: i + 1,
     });
-    const common = { name: seriesName(column), color, data: rows.map((row) => point(row[i + 1])) };
+    const common = {
+      name: capitalized(column.label),
+      color,
+      data: rows.map((row) => point(row[i + 1])),
+    };
     return panel.chart === "line"
       ? lineSeries(common, SYMBOLS[i % 3], running)
       : barSeries(common, panel.chart === "stacked", running);

@@ -204,7 +204,10 @@ final class IssueHistories {
             run.rerun(at("2 10:00"));
             run.complete(at("2 10:05"), "success");
           }
-          h.expectPanel("workflows", "runs, flaky_share", "4 0.5");
+          h.expectPanel(
+              "workflows",
+              "runs, flaky_runs_share, round(success_rate_share, 2), success_counts",
+              "4 0.5 0.71 5 of 7 attempts");
         });
     histories.add(
         "a skipped job does not end the wait for a machine",
@@ -253,8 +256,9 @@ final class IssueHistories {
           repeatedTest.start(at("2 10:03"));
           repeatedTest.complete(at("2 10:13"), "success");
           run.complete(at("2 10:13"), "success");
-          h.expectPanel("slowest-jobs", "job, runs, median_seconds", "lint 1 60", "test 1 600");
-          h.expectPanel("waiting-jobs", "job, runs, median_seconds", "lint 1 300", "test 2 120");
+          h.expectPanel("slowest-jobs", "job, attempts, median_seconds", "lint 1 60", "test 1 600");
+          h.expectPanel(
+              "waiting-jobs", "job, attempts, median_seconds", "lint 1 300", "test 2 120");
           h.expectPanel(
               "waiting-jobs",
               "job, url IN (SELECT url FROM v_workflow_jobs WHERE queued_seconds > 60)",

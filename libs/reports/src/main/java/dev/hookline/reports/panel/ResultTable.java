@@ -96,6 +96,8 @@ public record ResultTable(
     if (name.equals("pickup_seconds")) {
       return "waiting for review";
     }
-    return name.replaceFirst("_(seconds|share)$", "").replace('_', ' ');
+    return name.replaceFirst("_(seconds|share)$", "")
+        .replaceFirst("^p90$", "90th percentile")
+        .replace('_', ' ');
   }
 }
