@@ -1,4 +1,5 @@
 -- The DORA metrics of each service or team: what internal_dora_metrics gives with that filter, for all of them in one scan.
+-- It also has the wait for the first review, in working time.
 --
 -- `each` is service or team. A name has the rows total and before, if anything happened in them. A change that does not
 -- count still gives its services a row. The columns that end with _trend have the first 32 periods.
@@ -34,32 +35,31 @@ FROM
 FULL JOIN
 (
     WITH
-        ifNull(deployed_at, merged_at) AS at,
         toUInt32(if(is_before, 32, dateDiff({period:String}, {from:DateTime64(3, 'UTC')}, at, {tz:String}))) AS period,
         counted AND lead_seconds IS NOT NULL AS has_lead,
-        counted AND number IS NOT NULL AND pickup_seconds + review_seconds IS NOT NULL AS has_review,
+        review_wait IS NOT NULL AS has_review,
         assumeNotNull(lead_seconds) AS lead,
-        assumeNotNull(pickup_seconds + review_seconds) AS in_review
+        assumeNotNull(review_wait) AS wait
     SELECT
         arrayJoin(if({each:String} = 'team', if(empty(teams), ['no team'], teams), for_services)) AS name,
         at < {from:DateTime64(3, 'UTC')} AS is_before,
         countIf(has_lead) AS changes,
         countIf(has_review) AS pull_requests,
         quantileExactInclusiveOrNullIf(0.5)(lead, has_lead) AS lead_time_median_seconds,
-        quantileExactInclusiveOrNullIf(0.5)(in_review, has_review) AS review_time_median_seconds,
-        [avgIf(coding_seconds, counted), avgIf(pickup_seconds, counted), avgIf(review_seconds, counted), avgIf(deploy_seconds, counted)]
-            AS parts,
+        quantileExactInclusiveOrNullIf(0.5)(wait, has_review) AS first_review_median_seconds,
         quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(lead, period, has_lead) AS lead_time_median_seconds_trend,
-        quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(in_review, period, has_review) AS review_time_median_seconds_trend
+        quantileExactInclusiveResampleIf(0.5, 0, 32, 1)(wait, period, has_review) AS first_review_median_seconds_trend
     FROM
     (
-        SELECT repo_id, number, teams, merged_at, deployed_at, counted, coding_seconds, pickup_seconds, review_seconds, deploy_seconds,
-            lead_seconds, if(service IS NULL, services, [assumeNotNull(service)]) AS for_services
+        SELECT repo_id, teams, ifNull(deployed_at, merged_at) AS at, counted, lead_seconds, NULL AS review_wait,
+            if(service IS NULL, services, [assumeNotNull(service)]) AS for_services
         FROM ${database}.fact_changes FINAL WHERE org = {org:String}
         UNION ALL
-        SELECT repo_id, number, teams, merged_at, deployed_at, counted, coding_seconds, pickup_seconds, review_seconds, deploy_seconds,
-            lead_seconds, [assumeNotNull(service)]
+        SELECT repo_id, teams, ifNull(deployed_at, merged_at), counted, lead_seconds, NULL, [assumeNotNull(service)]
         FROM ${database}.fact_shared_changes FINAL WHERE org = {org:String} AND ({each:String} = 'service' OR {service:String} <> '')
+        UNION ALL
+        SELECT repo_id, teams, first_review_at, false, NULL, pickup_working_seconds, services
+        FROM ${database}.fact_pull_requests FINAL WHERE org = {org:String} AND author_kind <> 'bot'
     )
     WHERE at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

@@ -7,7 +7,12 @@ SELECT
     changes, failed_deployments, recoveries, rework_deployments, deployment_days, services,
     (SELECT toUnixTimestamp(hour) FROM internal_first_events WHERE org = {org:String}) AS first_event,
     (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) AS failure_signs,
-    git_changes
+    git_changes,
+    (SELECT toDate(maxOrNull(succeeded_at), {tz:String}) FROM v_deployments
+        WHERE org = {org:String} AND counted AND succeeded_at < {to:DateTime64(3, 'UTC')}
+            AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+            AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
+            AND ({service:String} = '' OR service = {service:String})) AS last_deployment
 FROM internal_dora_metrics(
     org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     period = {period:String}, tz = {tz:String},

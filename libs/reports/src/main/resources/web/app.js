@@ -16,7 +16,7 @@ const RETRY_MS = 2_000;
 const NO_DATA_YET =
   "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
 /** How many cards fill the first screen. The next card must be wide, or it would change the last row. */
-const FIRST_SCREEN = { delivery: 5 };
+const FIRST_SCREEN = { delivery: 6 };
 /** Former pages, which are now parts of System. */
 const MOVED = ["data", "alerts", "pipeline"];
 const SCOPE_FILTERS = [
@@ -142,7 +142,7 @@ async function showSetupPage(org, isOutdated) {
   if (shownUrl !== requestedUrl) showMessage("setup");
   const filter = await showSetup(content, org, isOutdated);
   if (isOutdated()) return;
-  if (shownUrl !== requestedUrl) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  if (shownUrl !== requestedUrl) scrollToAnchor();
   shownUrl = requestedUrl;
   setText(scope, filter);
 }
@@ -150,7 +150,13 @@ async function showSetupPage(org, isOutdated) {
 /** Loads and renders the first screen of panels, and then the panels below it. */
 async function showPanels(page, isOutdated) {
   const split = FIRST_SCREEN[page] ?? Infinity;
-  const firstScreen = await Promise.all(pages.get(page).slice(0, split).map(loadPanel));
+  const isNewUrl = shownUrl !== requestedUrl;
+  const requests = pages.get(page).slice(0, split).map(loadPanel);
+  // On an empty page, the findings do not wait for the slower panels.
+  const first = await requests[0];
+  const isEarly = first.panel.chart === "findings" && first.table && !content.hasChildNodes();
+  if (isEarly && !isOutdated()) showCard(first);
+  const firstScreen = await Promise.all(requests);
   if (isOutdated()) return;
   const loaded = firstScreen.find((response) => response.table);
   if (!loaded) throw firstScreen[0].error;
@@ -164,6 +170,7 @@ async function showPanels(page, isOutdated) {
   const belowFirstScreen = await Promise.all(pages.get(page).slice(split).map(loadPanel));
   if (isOutdated()) return;
   belowFirstScreen.forEach((response) => showCard({ ...response, timeUnit }));
+  if (isNewUrl) scrollToAnchor();
   const failed = [...firstScreen, ...belowFirstScreen].find((response) => response.error);
   if (failed) throw failed.error;
 }
@@ -175,6 +182,10 @@ async function loadPanel(panel) {
   } catch (error) {
     return { panel, error };
   }
+}
+
+function scrollToAnchor() {
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }
 
 function sleep(ms) {
@@ -231,6 +242,7 @@ addEventListener("click", (event) => {
     const previousUrl = link();
     navigate(target.getAttribute("href"));
     if (link() !== previousUrl) scrollTo(0, 0);
+    else scrollToAnchor();
   }
 });
 route();

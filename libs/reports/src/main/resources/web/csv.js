@@ -20,11 +20,10 @@ function areTimestamps(values) {
 
 function header({ columns, rows }, i) {
   const { name, label, unit } = columns[i];
-  const metric = columns.find((column) =>
-    [`${column.name}_counts`, `${column.name}_change`].includes(name),
+  const metric = columns.findIndex((column) =>
+    ["counts", "before", "verdict"].some((part) => name === `${column.name}_${part}`),
   );
-  if (metric && name.endsWith("_counts")) return `${metric.label}, based on`;
-  if (metric) return `${metric.label}, change (${metric.unit === "SHARE" ? "points" : "%"})`;
+  if (metric >= 0) return `${columns[metric].label}, ${label}`;
   if (name === "deployment_frequency") return `${label} (per week)`;
   const suffix = areTimestamps(rows.map((row) => row[i].value)) ? "UTC" : UNITS[unit];
   return suffix ? `${label} (${suffix})` : label;

@@ -1,9 +1,6 @@
 // Creates elements. Every text becomes a text node, so nothing from a payload is ever read as HTML.
 
 const SWITCHED_ON = "[data-toggle]:is([aria-pressed=true], [aria-expanded=true])";
-/** The rows that a folded list shows. style.css hides the others. */
-const FOLDED_ROWS = 10;
-const MAX_UNFOLDED_ROWS = 14;
 
 /** Creates an element. Omits attributes and children that are false, null or undefined. */
 export function element(tag, attributes = {}, ...children) {
@@ -18,11 +15,11 @@ export function element(tag, attributes = {}, ...children) {
   return created;
 }
 
-/** Shows the first rows of a long table or list, and a button for the others. */
-export function folded(list) {
+/** Shows the first rows of a long table or list, and a button for the others. style.css repeats shownRows. */
+export function folded(list, { shownRows = 10, maxUnfoldedRows = 14 } = {}) {
   const count = list.querySelectorAll("tbody tr, li").length;
-  if (count <= MAX_UNFOLDED_ROWS || list.matches(".tall")) return list;
-  const more = `Show ${count - FOLDED_ROWS} more`;
+  if (count <= maxUnfoldedRows || list.matches(".tall")) return list;
+  const more = `Show ${count - shownRows} more`;
   const button = element(
     "button",
     { class: "more", "data-toggle": list.localName, "aria-expanded": "false" },

@@ -2,6 +2,7 @@
 import { chartView, stackedRowsView } from "./chart.js";
 import { csvButton } from "./csv.js";
 import { element, folded } from "./dom.js";
+import { findingViews } from "./findings.js";
 import { headlineViews, metricLegend } from "./metric.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
@@ -18,7 +19,9 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   const actions = element(
     "div",
     { class: "actions" },
-    panel.chart !== "value" && shown?.rows.length > 0 && csvButton(shown, panel.title),
+    !["value", "findings"].includes(panel.chart) &&
+      shown?.rows.length > 0 &&
+      csvButton(shown, panel.title),
     explainButton,
   );
   const card = element(
@@ -38,6 +41,8 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   card.classList.toggle("wide", isWide(panel, shown));
   if (!shown) {
     card.append(element("p", { class: "empty" }, "Not loaded"));
+  } else if (panel.chart === "findings") {
+    card.append(...findingViews(shown, link));
   } else if (shown.rows.length === 0) {
     card.append(element("p", { class: "empty" }, panel.chart === "table" ? "None" : "No data"));
   } else if (panel.chart === "value") {
@@ -96,7 +101,7 @@ function warningsView(warnings, link) {
 
 function isWide(panel, table) {
   const hasManyColumns = table?.rows.length > 0 && shownColumns(table).length > 5;
-  return hasManyColumns || ["value", "stacked-rows"].includes(panel.chart);
+  return hasManyColumns || ["value", "findings", "stacked-rows"].includes(panel.chart);
 }
 
 /** Creates a chart and its table. Each point and each cell leads to its explanation, if there is one. */

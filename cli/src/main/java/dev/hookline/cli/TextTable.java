@@ -44,11 +44,14 @@ public final class TextTable {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Hides links, empty bands, and trends of metrics in a row, which would not fit a line. */
+  /** Hides links, and empty bands and verdicts. Metrics side by side show only their values. */
   private static boolean isHidden(ResultTable table, int column) {
     String name = table.columns().get(column).name();
-    return name.matches("link|.*_(link|trend)")
-        || (name.equals("band")
+    String trend = name.replaceFirst("_(counts|before|verdict)$", "_trend");
+    return name.matches("link|.*_link")
+        || (trend.endsWith("_trend")
+            && table.columns().stream().anyMatch(other -> other.name().equals(trend)))
+        || (name.matches("band|verdict")
             && table.rows().stream().allMatch(row -> row.get(column).value().asText().isEmpty()));
   }
 

@@ -65,6 +65,8 @@ public record Panel(
     STACKED_ROWS,
     /** Single numbers with their trend. */
     VALUE,
+    /** The sentences of findings, each with a small chart. Only the page and the report show it. */
+    FINDINGS,
     TABLE
   }
 
@@ -78,7 +80,7 @@ public record Panel(
   static Panel of(String file, String text) {
     SqlHeader header = SqlHeader.of(file, text, KEYS);
     Chart chart = header.choice("chart", Chart.class);
-    boolean hasAxis = chart != Chart.VALUE && chart != Chart.TABLE;
+    boolean hasAxis = !List.of(Chart.VALUE, Chart.FINDINGS, Chart.TABLE).contains(chart);
     if (hasAxis != header.optional("unit").isPresent()) {
       throw SqlHeader.error(
           file,

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
+import dev.hookline.reports.panel.HtmlReport;
+import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.npm.NpmPackage;
@@ -12,6 +16,7 @@ import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -85,6 +90,18 @@ final class ConsoleBrowser implements AutoCloseable {
     int port =
         ports.computeIfAbsent(people, unused -> startConsole(database.url().toString(), people));
     browser.open("http://127.0.0.1:" + port + "/?" + query + "&to=" + to);
+  }
+
+  /** Writes an organisation's report with people hidden, and opens the file. */
+  void openReport(String org) throws IOException {
+    String html = HtmlReport.of(new PanelReader(analyst(), PeopleVisibility.HIDDEN), filter(org));
+    browser.open(Files.writeString(directory.resolve(org + ".html"), html).toUri().toString());
+  }
+
+  /** Returns the filter of an organisation's pages. */
+  PanelFilter filter(String org) {
+    return PanelFilter.parse(
+        Map.of("org", org, "to", to), new KnownNames(analyst()), Instant.now());
   }
 
   /** Opens a page without data, to which a test adds cards. Reuses that page if it is open. */

@@ -120,7 +120,7 @@ abstract class FilterChecks {
       assertThat(
               browser
                   .evaluate(
-                      "document.querySelector('.values strong').getBoundingClientRect().bottom")
+                      "document.querySelector('.findings .nothing').getBoundingClientRect().bottom")
                   .asInt())
           .isLessThan(560);
       browser.click("#filters-toggle");

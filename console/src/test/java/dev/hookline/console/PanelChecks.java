@@ -4,9 +4,6 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.HtmlReport;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PeopleVisibility;
@@ -15,17 +12,12 @@ import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.DayOfWeek;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
@@ -50,7 +42,7 @@ abstract class PanelChecks {
     console.open("page=" + page);
 
     Panels.all().values().stream()
-        .filter(panel -> panel.page().equals(page))
+        .filter(panel -> panel.page().equals(page) && panel.chart() != Panel.Chart.FINDINGS)
         .forEach(this::assertShown);
     assertThat(
             browser.strings(
@@ -80,7 +72,9 @@ abstract class PanelChecks {
         .as("the units of the time axes")
         .hasSizeLessThan(2);
     assertThat(
-            browser.evaluate("document.querySelector('#page > *').matches('.value')").asBoolean())
+            browser
+                .evaluate("document.querySelector('#page > :not(.findings)').matches('.value')")
+                .asBoolean())
         .as("whether headline numbers come first")
         .isTrue();
     assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
@@ -123,14 +117,13 @@ abstract class PanelChecks {
   }
 
   @Test
-  void explainShowsTheRestOfACaptionByKeyboardAlsoInTheReport(@TempDir Path directory)
-      throws IOException {
+  void explainShowsTheRestOfACaptionByKeyboardAlsoInTheReport() throws IOException {
     console.open("page=delivery");
     explainLeadTime();
     browser.click("#panel-lead-time .explanation a");
     browser.awaitText("dialog[open] .total", ", the median of ");
 
-    openReport(directory, "acme");
+    console.openReport("acme");
     explainLeadTime();
   }
 
@@ -156,44 +149,18 @@ abstract class PanelChecks {
   }
 
   @Test
-  void aHeadlineIsMarkedIfItGotMuchWorseAndHasNoFigureForARoundingError() throws IOException {
-    console.openEmptyPage();
-    browser.evaluate(
-        """
-        import("./metric.js").then(({ headlineViews }) => document.querySelector("main").append(...headlineViews({ rows: [
-          ["lead-time", "6 d", "1 d", 450], ["deployment-frequency", "1 a week", "2 a week", -50], ["rework-rate", "12 %", "2 %", 10],
-          ["issues:created", "90", "30", 200], ["deployment-frequency", "3.3 a day", "3.3 a day", -1], ["run-time", "6 min", "7 min", -2],
-          ["success-rate", "95 %", "80 %", 15], ["success-rate", "80 %", "95 %", -15],
-        ].map(([metric, value, before, change]) =>
-          [metric, value, "", before, change, "", []].map(value => ({ value, text: String(value) }))) })))
-        """);
-
-    assertThat(browser.texts(".values .change"))
-        .containsExactly(
-            "450 from 1 d, worse",
-            "-50 from 2 a week, worse",
-            "10 from 2 %, worse",
-            "200 from 30",
-            "as before",
-            "about as before: 7 min",
-            "15 from 80 %",
-            "-15 from 95 %, worse");
-    console.assertAccessibleInBothThemes();
-  }
-
-  @Test
-  void missingDataIsNamedWithTheNextStep(@TempDir Path directory) throws IOException {
+  void missingDataIsNamedWithTheNextStep() throws IOException {
     console.open("org=acme&repo=acme/hostile");
     browser.awaitText("#panel-dora .note", "hookline catalog suggest");
-    assertThat(browser.texts("#panel-dora strong")).containsOnly("No data");
+    assertThat(browser.texts("#panel-dora strong")).containsOnly("–");
     assertThat(browser.texts("#panel-dora .tag")).isEmpty();
 
     console.open("org=calm&explain=change-failure-rate");
     browser.awaitText("#panel-dora", "'incidents' in the catalog");
     browser.awaitText("dialog .note", "Failures are unknown");
-    assertThat(browser.texts("#panel-dora strong").get(2)).isEqualTo("No data");
+    assertThat(browser.texts("#panel-dora strong").get(2)).isEqualTo("–");
 
-    openReport(directory, "calm");
+    console.openReport("calm");
     browser.awaitText("#panel-dora", "Failures are unknown");
   }
 
@@ -215,7 +182,8 @@ abstract class PanelChecks {
     console.open("to=" + LocalDate.parse(console.to()).minusDays(3).with(DayOfWeek.MONDAY));
     assertThat(browser.strings(paleBars)).containsOnly("false");
     assertThat(browser.texts("hookline-chart text")).doesNotContain("so far");
-    assertThat(browser.texts(".running, #panel-dora .legend")).isEmpty();
+    assertThat(browser.texts(".running")).isEmpty();
+    assertThat(browser.texts("#panel-dora .legend").get(0)).doesNotContain("has not ended");
   }
 
   @Test
@@ -266,8 +234,8 @@ abstract class PanelChecks {
   }
 
   @Test
-  void theReportShowsTheSameNumbersWithoutAServer(@TempDir Path directory) throws IOException {
-    openReport(directory, "acme");
+  void theReportShowsTheSameNumbersWithoutAServer() throws IOException {
+    console.openReport("acme");
 
     assertThat(browser.texts("h1")).containsExactly("Delivery", "Pull requests");
     assertThat(browser.texts("hookline-chart svg")).isNotEmpty();
@@ -295,8 +263,7 @@ abstract class PanelChecks {
             .toList();
     if (panel.chart() == Panel.Chart.VALUE) {
       assertThat(browser.texts(card + " strong"))
-          .zipSatisfy(
-              rows, (shown, row) -> assertText(panel, shown.replace("No data", "–"), row.get(1)));
+          .zipSatisfy(rows, (shown, row) -> assertText(panel, shown, row.get(1)));
       assertThat(browser.texts(card + " .counts").get(0)).isEqualToIgnoringCase(rows.get(0).get(2));
       return;
     }
@@ -308,7 +275,7 @@ abstract class PanelChecks {
             .flatMap(
                 row ->
                     IntStream.range(0, row.size())
-                        .filter(i -> hasText(names.get(i), names))
+                        .filter(i -> hasText(names.get(i)))
                         .mapToObj(row::get))
             .toList();
     assertThat(browser.texts(card + " :is(td:not(:has(.metric)), .metric strong, .metric .label)"))
@@ -316,9 +283,8 @@ abstract class PanelChecks {
         .zipSatisfy(cells, (shown, cell) -> assertText(panel, shown, cell));
   }
 
-  private static boolean hasText(String column, List<String> all) {
-    return !column.matches("url|link|.*_(link|trend)")
-        && !(column.endsWith("_change") && all.contains(column.replaceFirst("change$", "counts")));
+  private static boolean hasText(String column) {
+    return !column.matches("url|link|.*_(link|before|verdict|trend)");
   }
 
   /** An age and a frequency change with the clock. */
@@ -331,17 +297,6 @@ abstract class PanelChecks {
 
   private ResultTable read(String panel) {
     return new PanelReader(console.analyst(), PeopleVisibility.VISIBLE)
-        .panel(Panels.all().get(panel), filter("acme"));
-  }
-
-  private void openReport(Path directory, String org) throws IOException {
-    String html =
-        HtmlReport.of(new PanelReader(console.analyst(), PeopleVisibility.HIDDEN), filter(org));
-    browser.open(Files.writeString(directory.resolve(org + ".html"), html).toUri().toString());
-  }
-
-  private PanelFilter filter(String org) {
-    return PanelFilter.parse(
-        Map.of("org", org, "to", console.to()), new KnownNames(console.analyst()), Instant.now());
+        .panel(Panels.all().get(panel), console.filter("acme"));
   }
 }

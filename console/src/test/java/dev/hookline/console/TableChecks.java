@@ -96,40 +96,33 @@ abstract class TableChecks {
   }
 
   @Test
-  void aMetricIsOneCellThatIsMarkedInWordsIfItGotMuchWorse() throws IOException {
+  void aMetricIsOneCellThatOnlyAFindingMarks() throws IOException {
     show(
         """
-        [["service"], ...[["deployment_frequency", "NUMBER"], ["lead", "SECONDS"], ["failed", "SHARE"]]
-          .flatMap(([m, unit]) => [[m, unit], [m + "_counts"], [m + "_change", "NUMBER"], [m + "_trend"]])]
+        [["service"], ["link"], ...[["deployment_frequency", "NUMBER"], ["lead", "SECONDS"], ["failed", "SHARE"]]
+          .flatMap(([m, unit]) => [[m, unit], [m + "_counts"], [m + "_before", unit], [m + "_verdict"], [m + "_trend"]])]
         """,
         """
-        [["worse", -40, 50, 10], ["similar", -30, 49, 9], ["better", 90, -60, -20], ["new", null, null, null]]
-          .map(([name, ...changes]) => [name, ...changes.flatMap(change => [0.5, "of 12", change, [[1, null, 2], ""]])])
+        ["worse", "better", "no shift", "too little data", ""].map(verdict =>
+          ["s", "service:s", ...[1, 2, 3].flatMap(() => [0.5, "of 12", 0.01, verdict, [[1, null, 2], ""]])])
         """);
 
     assertThat(browser.texts("#panel-test th"))
         .containsExactly("Service", "Deployment frequency", "Lead", "Failed");
-    assertThat(browser.texts("#panel-test .sparkline")).hasSize(12);
-    assertThat(browser.texts("#panel-test .worse"))
-        .containsExactly("-40, worse", "50, worse", "10, worse");
+    assertThat(browser.texts("#panel-test .sparkline")).hasSize(15);
+    assertThat(
+            browser.strings(
+                "[...document.querySelectorAll('a[data-mark]')].map(a => a.text + a.dataset.sign)"))
+        .containsExactly("Worse-1", "Worse1", "Worse1", "Better1", "Better-1", "Better-1");
+    assertThat(browser.texts("span.verdict:not([data-mark], [data-sign])")).hasSize(6);
     assertThat(download().lines())
-        .contains("\"new\",0.5,\"of 12\",,0.5,\"of 12\",,0.5,\"of 12\",")
+        .contains("\"s\"" + ",0.5,\"of 12\",0.01,\"worse\"".repeat(3))
         .first()
         .asString()
         .contains(
             "\"Deployment frequency (per week)\"",
-            "\"Lead (seconds)\",\"Lead, based on\",\"Lead, change (%)\"")
-        .endsWith("\"Failed (share of 1)\",\"Failed, based on\",\"Failed, change (points)\"");
-    console.assertAccessible();
-  }
-
-  @Test
-  void theTimeInReviewIsMarkedOnlyWithTheLeadTime() {
-    show(
-        "['lead_time', 'review_time'].flatMap(m => [[m, 'SECONDS'], [m + '_counts'], [m + '_change', 'NUMBER']])",
-        "[[1, '', 2, 1, '', 70], [1, '', 60, 1, '', 80]]");
-
-    assertThat(browser.texts("#panel-test .worse")).containsExactly("60, worse", "80, worse");
+            "\"Lead (seconds)\",\"Lead, counts\",\"Lead, before\"");
+    console.assertAccessibleInBothThemes();
   }
 
   @Test
@@ -165,7 +158,7 @@ abstract class TableChecks {
         import("./panel.js").then(({ panelCard }) => document.querySelector("main").append(
           panelCard({ name: "test", title: "Test", chart: "table" }, { table: {
             notes: [],
-            columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace("_seconds", "").replace("_", " ") })),
+            columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|before|verdict)/, "").replace("_", " ") })),
             rows: (%s).map(row => row.map(cell =>
               Array.isArray(cell) ? { value: cell[0], text: cell[1] } : { value: cell, text: String(cell) })),
           } })))

@@ -138,6 +138,13 @@ class WebPageIT {
   }
 
   @Nested
+  class Findings extends FindingChecks {
+    Findings() {
+      super(console, database.writer());
+    }
+  }
+
+  @Nested
   class Filters extends FilterChecks {
     Filters() {
       super(console);

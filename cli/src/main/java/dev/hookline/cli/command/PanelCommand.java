@@ -15,7 +15,10 @@ import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.panel.Warnings.Warning;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,11 +55,13 @@ public final class PanelCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(false);
+    Map<String, Panel> panels = new LinkedHashMap<>(Panels.all());
+    panels.remove("findings"); // They have their own command.
     if (name == null) {
-      list(terminal);
+      list(terminal, panels.values());
       return ExitCode.OK;
     }
-    Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
+    Panel panel = panels.get(KnownNames.validate("panel", name, panels.keySet()));
     Installation installation = installationOption.load(context);
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
@@ -87,9 +92,9 @@ public final class PanelCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static void list(Terminal terminal) {
+  private static void list(Terminal terminal, Collection<Panel> panels) {
     String page = "";
-    for (Panel panel : Panels.all().values()) {
+    for (Panel panel : panels) {
       if (!panel.page().equals(page)) {
         page = panel.page();
         terminal.print(page);

@@ -127,7 +127,7 @@ class NumbersCommandsIT {
         .contains("\nno data\n");
     assertThat(run("panel", "dora", "--org", "acme").out()).contains("Lead time ");
     assertThat(run("explain", "lead-time", "--org", "acme").out())
-        .startsWith("Lead time: no data\n")
+        .startsWith("Lead time: no deployments\n")
         .contains("nothing to count");
   }
 
@@ -181,7 +181,8 @@ class NumbersCommandsIT {
     assertFails("did you mean orders?", "panel", "dora", "--org=wayne", "--service=order");
     assertFails("--service: these numbers are only about", "panel", "audits", "--service=orders");
     assertThat(lastWeek("panel services --org=wayne"))
-        .containsPattern("\norders +4 a week +4 deployments .* 25 % +1 of 4 deployments")
+        .containsPattern("\norders +4 a week .* 25 % ")
+        .doesNotContainPattern("(?m)^(service|orders) .{120}")
         .doesNotContain("service:orders");
   }
 

@@ -7,7 +7,6 @@ public final class Numbers {
 
   private static final long MINUTE = 60;
   private static final long HOUR = 60 * MINUTE;
-  private static final long DAY = 24 * HOUR;
 
   private Numbers() {}
 
@@ -22,19 +21,21 @@ public final class Numbers {
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 
-  /** Formats a duration, such as {@code 45 s} or {@code 2 d 3 h}. */
+  /** Formats a duration, such as {@code 45 s} or {@code 2 d 3 h}. It rounds the last unit. */
   public static String duration(double exactSeconds) {
     long seconds = Math.round(exactSeconds);
     if (seconds < MINUTE) {
       return seconds + " s";
     }
-    if (seconds < HOUR) {
-      return seconds / MINUTE + " min";
+    long minutes = Math.round(exactSeconds / MINUTE);
+    if (minutes < 60) {
+      return minutes + " min";
     }
-    if (seconds < DAY) {
-      return twoUnits(seconds / HOUR, "h", seconds % HOUR / MINUTE, "min");
+    if (minutes < 24 * 60) {
+      return twoUnits(minutes / 60, "h", minutes % 60, "min");
     }
-    return twoUnits(seconds / DAY, "d", seconds % DAY / HOUR, "h");
+    long hours = Math.round(exactSeconds / HOUR);
+    return twoUnits(hours / 24, "d", hours % 24, "h");
   }
 
   private static String twoUnits(long large, String unit, long small, String smallUnit) {

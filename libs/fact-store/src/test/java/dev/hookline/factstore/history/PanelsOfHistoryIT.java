@@ -71,8 +71,8 @@ class PanelsOfHistoryIT {
   @Test
   void everyPanelHasRows() {
     for (Panel panel : Panels.all().values()) {
-      // nothing was rejected, audited or reconciled here, and all may be live
-      if (!Set.of("rejected-events", "audits", "completeness", "not-yet-live")
+      // nothing was rejected, audited, reconciled or tested here, and all may be live
+      if (!Set.of("rejected-events", "audits", "completeness", "findings", "not-yet-live")
           .contains(panel.name())) {
         assertThat(database.read(panel.sql(), ALL)).as(panel.name()).isNotEmpty();
       }

@@ -9,7 +9,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param text formatted for display
  */
 public record Cell(JsonNode value, String text) {
-
-  /** With fewer objects, a change is mostly chance: from 1 to 3 would be +200 %. */
-  private static final int MIN_SAMPLE = 10;
 
   /** Shown for a missing value. */
   private static final String NONE = "–";
@@ -54,29 +50,6 @@ public record Cell(JsonNode value, String text) {
   /** Returns the cell of a value that is not known. */
   public static Cell none() {
     return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
-  }
-
-  /**
-   * Formats the change from the previous value: in percentage points for a share, else in percent.
-   *
-   * @param sampleSize the number of objects behind both values; too few objects give no change
-   */
-  static Cell change(JsonNode value, JsonNode previous, ColumnUnit unit, long sampleSize) {
-    if (!value.isNumber() || !previous.isNumber() || sampleSize < MIN_SAMPLE) {
-      return none();
-    }
-    if (unit == ColumnUnit.SHARE) {
-      long points = Math.round(100 * (value.asDouble() - previous.asDouble()));
-      return signed(points, Math.abs(points) == 1 ? "point" : "points");
-    }
-    return previous.asDouble() == 0
-        ? none()
-        : signed(Math.round(100 * (value.asDouble() / previous.asDouble() - 1)), "%");
-  }
-
-  private static Cell signed(long change, String unit) {
-    String number = change == 0 ? "±0" : String.format(Locale.ROOT, "%+d", change);
-    return new Cell(JsonNodeFactory.instance.numberNode(change), number + " " + unit);
   }
 
   /** Formats a number with its noun, such as {@code 5 deployments}. */

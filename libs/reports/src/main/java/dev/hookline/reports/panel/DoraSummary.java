@@ -13,6 +13,7 @@ import dev.hookline.schema.Explanation;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ final class DoraSummary {
   private final JsonNode total;
   private final JsonNode previous;
   private final Function<String, List<JsonNode>> trendOfColumn;
+  private final PanelFilter filter;
   private final DeploymentFrequency frequency;
 
   /** DORA's bands apply to a whole service. A team filter leaves only some of its deployments. */
@@ -46,6 +48,7 @@ final class DoraSummary {
     this.total = total;
     this.previous = previous;
     this.trendOfColumn = trendOfColumn;
+    this.filter = filter;
     this.frequency = DeploymentFrequency.of(filter, total.path("first_event").asLong(), now);
     this.hasBands = total.path("services").asLong() == 1 && filter.team().isEmpty();
   }
@@ -65,10 +68,10 @@ final class DoraSummary {
   }
 
   /** Returns a row for each metric. */
-  ResultTable table() {
+  ResultTable table(Map<String, Cell> verdicts) {
     return new ResultTable(
-        Headline.COLUMNS,
-        Stream.of(DoraMetric.values()).map(metric -> headline(metric).row()).toList(),
+        Headline.columns(filter),
+        Stream.of(DoraMetric.values()).map(metric -> headline(metric).row(verdicts)).toList(),
         notes());
   }
 
@@ -78,7 +81,7 @@ final class DoraSummary {
         Stream.of(DoraMetric.values())
             .flatMap(metric -> MissingData.of(metric, total).stream())
             .distinct()
-            .map(missing -> missing.note);
+            .map(missing -> missing.note(total));
     return Stream.concat(gitNotes().stream(), missingData).toList();
   }
 
@@ -90,7 +93,7 @@ final class DoraSummary {
   ExplanationResult align(DoraMetric metric, ExplanationResult result) {
     Optional<MissingData> missing = MissingData.of(metric, total);
     if (missing.isPresent()) {
-      return result.with("no data", List.of(missing.get().note));
+      return result.with(missing.get().label, List.of(missing.get().note(total)));
     }
     Headline headline = headline(metric);
     return switch (metric) {

@@ -4,17 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.Headline.Measurement;
 import dev.hookline.reports.panel.ResultTable.Column;
-import dev.hookline.schema.ColumnUnit;
+import dev.hookline.schema.Explanation;
+import dev.hookline.schema.Panels;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -28,18 +25,13 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
   /** The maximum length of a trend. It bounds the response for hundreds of services. */
   static final int MAX_PERIODS = 32;
 
-  private static final String REVIEW_TIME = "review_time_median_seconds";
-  private static final List<String> LEAD_TIME_PARTS =
-      List.of("Coding", "The wait for a first review", "The review", "The wait for a deployment");
-  private static final int NOTABLE_PERCENT = 50;
-  private static final int MIN_NOTABLE_CHANGES = 20;
-  private static final int MAX_NOTES = 3;
+  private static final String FIRST_REVIEW = "first_review_median_seconds";
+  private static final Explanation EXPLANATION = Panels.explanations().get("time-to-first-review");
 
   /** The rows of one service or team. A range without activity has a missing node. */
   private record Group(JsonNode total, JsonNode previous) {}
 
-  /** Builds the table. Its notes name the groups whose lead time grew by half or more. */
-  ResultTable table(JsonNode data) {
+  ResultTable table(JsonNode data, Verdicts verdicts) {
     Map<String, ObjectNode> spansByName = new TreeMap<>();
     for (JsonNode row : data) {
       spansByName
@@ -47,7 +39,6 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
           .set(row.path("span").asText(), row);
     }
     List<List<Cell>> rows = new ArrayList<>();
-    Map<String, String> growthNotes = new LinkedHashMap<>();
     for (String name : spansByName.keySet()) {
       Group group =
           new Group(spansByName.get(name).path("total"), spansByName.get(name).path("before"));
@@ -55,27 +46,22 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
           new DoraSummary(group.total, group.previous, column -> trend(group, column), filter, now);
       List<Cell> row = new ArrayList<>(List.of(Cell.of(name), Cell.of(kind + ":" + name)));
       for (DoraMetric metric : DoraMetric.values()) {
-        Headline headline = summary.headline(metric);
-        row.addAll(headline.compactCells());
+        row.addAll(summary.headline(metric).compactCells(verdicts.of(name)));
         if (metric == DoraMetric.LEAD_TIME) {
-          row.addAll(reviewTime(group).compactCells());
-          growthNote(name, headline, group).ifPresent(note -> growthNotes.put(name, note));
+          row.addAll(firstReview(group).compactCells(verdicts.of(name)));
         }
       }
       rows.add(row);
     }
-    return new ResultTable(columns(), rows, shorten(growthNotes));
+    return new ResultTable(columns(), rows);
   }
 
   private List<Column> columns() {
     List<Column> columns = new ArrayList<>(List.of(Column.text(kind), Column.text("link")));
     for (DoraMetric metric : DoraMetric.values()) {
-      String name = metric.name().toLowerCase(Locale.ROOT);
-      String label = metric.explanation().title().toLowerCase(Locale.ROOT);
-      columns.addAll(Headline.compactColumns(name, label, metric.explanation().unit()));
+      columns.addAll(Headline.compactColumns(metric.explanation()));
       if (metric == DoraMetric.LEAD_TIME) {
-        columns.addAll(
-            Headline.compactColumns("review_time", "time in review", ColumnUnit.SECONDS));
+        columns.addAll(Headline.compactColumns(EXPLANATION));
       }
     }
     return columns;
@@ -88,63 +74,21 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
         .toList();
   }
 
-  private Headline reviewTime(Group group) {
-    Measurement current = measureReviewTime(group.total);
+  private Headline firstReview(Group group) {
+    Measurement current = measureFirstReview(group.total);
     return new Headline(
-        Cell.none(),
-        ColumnUnit.SECONDS,
+        Cell.of(EXPLANATION.metric()),
+        EXPLANATION.unit(),
         current,
-        measureReviewTime(group.previous),
-        current.describe(ColumnUnit.SECONDS, "pull request"),
+        measureFirstReview(group.previous),
+        current.describe(EXPLANATION.unit(), "pull request"),
         "",
-        trend(group, REVIEW_TIME));
+        trend(group, FIRST_REVIEW));
   }
 
-  private static Measurement measureReviewTime(JsonNode row) {
+  private static Measurement measureFirstReview(JsonNode row) {
     return new Measurement(
-        row.has(REVIEW_TIME) ? Cell.of(row.get(REVIEW_TIME), ColumnUnit.SECONDS) : Cell.none(),
+        row.has(FIRST_REVIEW) ? Cell.of(row.get(FIRST_REVIEW), EXPLANATION.unit()) : Cell.none(),
         row.path("pull_requests").asLong());
-  }
-
-  /** Says that a lead time grew notably, and names the part whose average grew most. */
-  private static Optional<String> growthNote(String name, Headline leadTime, Group group) {
-    if (leadTime.change().value().asLong() < NOTABLE_PERCENT
-        || leadTime.sampleSize() < MIN_NOTABLE_CHANGES) {
-      return Optional.empty();
-    }
-    String cause = "";
-    double maxGrowth = 0;
-    for (int i = 0; i < LEAD_TIME_PARTS.size(); i++) {
-      JsonNode current = group.total.path("parts").path(i);
-      JsonNode previous = group.previous.path("parts").path(i);
-      double growth = current.asDouble() - previous.asDouble();
-      if (current.isNumber() && previous.isNumber() && growth > maxGrowth) {
-        maxGrowth = growth;
-        cause =
-            " %s grew most: from %s to %s on average."
-                .formatted(
-                    LEAD_TIME_PARTS.get(i),
-                    Numbers.duration(previous.asDouble()),
-                    Numbers.duration(current.asDouble()));
-      }
-    }
-    return Optional.of(
-        "The lead time of %s grew from %s to %s.%s"
-            .formatted(
-                name, leadTime.previous().cell().text(), leadTime.current().cell().text(), cause));
-  }
-
-  /** Keeps the first notes. One more note lists the names of the remaining groups. */
-  private List<String> shorten(Map<String, String> notesByName) {
-    List<String> notes = new ArrayList<>(notesByName.values().stream().limit(MAX_NOTES).toList());
-    List<String> remainingNames = notesByName.keySet().stream().skip(MAX_NOTES).toList();
-    if (!remainingNames.isEmpty()) {
-      notes.add(
-          "It also grew by half or more for %s: %s."
-              .formatted(
-                  Cell.count(remainingNames.size(), "other " + kind),
-                  String.join(", ", remainingNames)));
-    }
-    return notes;
   }
 }

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
 import dev.hookline.schema.ColumnUnit;
+import dev.hookline.schema.Explanation;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 /**
  * One metric in the selected range, compared with the previous range.
@@ -25,15 +28,17 @@ record Headline(
     String band,
     List<JsonNode> trend) {
 
-  static final List<Column> COLUMNS =
-      List.of(
-          Column.text("metric"),
-          Column.number("value"),
-          new Column("counts", "based on", null),
-          Column.number("before"),
-          Column.number("change"),
-          new Column("band", "band (DORA 2023)", null),
-          Column.text("trend"));
+  /** Returns the columns of a value panel. */
+  static List<Column> columns(PanelFilter filter) {
+    return List.of(
+        Column.text("metric"),
+        Column.number("value"),
+        new Column("counts", "based on", null),
+        new Column("before", "before (" + filter.previousDays() + ")", ColumnUnit.NUMBER),
+        new Column("verdict", "finding", null),
+        new Column("band", "band (DORA 2023)", null),
+        Column.text("trend"));
+  }
 
   /** The value of a metric in one range, and the number of objects that it is computed from. */
   record Measurement(Cell cell, long objects) {
@@ -56,37 +61,40 @@ record Headline(
     }
   }
 
-  /** Returns the number of objects that the comparison is based on. */
-  long sampleSize() {
-    // A count that falls from 40 to 2 is significant, although 2 is a small number.
-    return unit == ColumnUnit.NUMBER
-        ? previous.objects
-        : Math.min(previous.objects, current.objects);
-  }
-
-  Cell change() {
-    return Cell.change(current.cell.value(), previous.cell.value(), unit, sampleSize());
-  }
-
-  /** Returns a cell for each of {@link #COLUMNS}. */
-  List<Cell> row() {
+  /**
+   * Returns a cell for each of {@link #columns}. A metric that got worse has no band.
+   *
+   * @param verdicts of {@link Verdicts}
+   */
+  List<Cell> row(Map<String, Cell> verdicts) {
+    Cell verdict = verdict(verdicts);
     Cell rating =
-        band.isEmpty() ? Cell.of("") : new Cell(TextNode.valueOf(band), band + " performer");
+        band.isEmpty() || List.of("worse", "stalled").contains(verdict.value().asText())
+            ? Cell.of("")
+            : new Cell(TextNode.valueOf(band), band + " performer");
     return List.of(
-        metric, current.cell, Cell.of(counts), previous.cell, change(), rating, Cell.trend(trend));
+        metric, current.cell, Cell.of(counts), previous.cell, verdict, rating, Cell.trend(trend));
+  }
+
+  private Cell verdict(Map<String, Cell> verdicts) {
+    return verdicts.getOrDefault(metric.value().asText(), Cell.of(""));
   }
 
   /** Returns the columns of a metric in a table that shows several metrics side by side. */
-  static List<Column> compactColumns(String name, String label, ColumnUnit unit) {
+  static List<Column> compactColumns(Explanation metric) {
+    String name = metric.metric().replace('-', '_');
+    ColumnUnit unit = metric.unit();
     return List.of(
-        new Column(name, label, unit),
+        new Column(name, metric.title().toLowerCase(Locale.ROOT), unit),
         new Column(name + "_counts", "based on", null),
-        new Column(name + "_change", "change", ColumnUnit.NUMBER),
+        new Column(name + "_before", "before", unit),
+        new Column(name + "_verdict", "finding", null),
         new Column(name + "_trend", "trend", null));
   }
 
   /** Returns a cell for each of {@link #compactColumns}. */
-  List<Cell> compactCells() {
-    return List.of(current.cell, Cell.of(counts), change(), Cell.trend(trend));
+  List<Cell> compactCells(Map<String, Cell> verdicts) {
+    return List.of(
+        current.cell, Cell.of(counts), previous.cell, verdict(verdicts), Cell.trend(trend));
   }
 }

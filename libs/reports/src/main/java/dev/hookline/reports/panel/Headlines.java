@@ -35,7 +35,7 @@ final class Headlines {
   private record Group(int age, String periodStart) {}
 
   private final JsonNode firstRow;
-  private final List<LocalDate> periods;
+  private final PanelFilter filter;
   private final Map<Group, JsonNode> rows = new HashMap<>();
 
   /** True if the data covers the whole previous range, and the selected range has passed. */
@@ -43,7 +43,7 @@ final class Headlines {
 
   Headlines(JsonNode data, PanelFilter filter, Instant now) {
     this.firstRow = data.path(0);
-    this.periods = filter.periods();
+    this.filter = filter;
     for (JsonNode row : data) {
       rows.put(
           new Group(row.path("age").asInt(), row.path("period_start").asText(ALL_PERIODS)), row);
@@ -54,13 +54,13 @@ final class Headlines {
   }
 
   /** Returns a row for each metric, or no rows if nothing happened before the end of the range. */
-  ResultTable table() {
+  ResultTable table(Map<String, Cell> verdicts) {
     return new ResultTable(
-        Headline.COLUMNS,
+        Headline.columns(filter),
         firstRow
             .propertyStream()
             .filter(column -> column.getValue().isArray())
-            .map(column -> headline(column.getKey()).row())
+            .map(column -> headline(column.getKey()).row(verdicts))
             .toList());
   }
 
@@ -78,7 +78,7 @@ final class Headlines {
             ? measure(column, new Group(1, ALL_PERIODS))
             : new Measurement(Cell.none(), 0);
     List<JsonNode> trend =
-        periods.stream()
+        filter.periods().stream()
             .map(period -> measure(column, new Group(0, period.toString())).cell().value())
             .toList();
     String counts = current.describe(unit, definition.get(WORDS).asText());

@@ -24,11 +24,19 @@ enum MissingData {
           + " the API (docs/connect/api.md).");
 
   final String label;
-  final String note;
+  private final String note;
 
   MissingData(String label, String note) {
     this.label = label;
     this.note = note;
+  }
+
+  /** Returns how to supply the data. If there were deployments earlier, nothing needs supplying. */
+  String note(JsonNode total) {
+    return this == DEPLOYMENTS && total.hasNonNull("last_deployment")
+        ? "Nothing was deployed to production in this period. The last deployment was on %s."
+            .formatted(total.get("last_deployment").asText())
+        : note;
   }
 
   /** Returns what a metric lacks, given the row of internal_dora_metrics for the selected range. */

@@ -204,7 +204,15 @@ public record PanelFilter(
             + (repo.isEmpty() ? "" : ", " + repo)
             + (team.isEmpty() ? "" : (team.equals(NO_TEAM) ? ", " : ", team ") + team)
             + (service.isEmpty() ? "" : ", service " + service);
-    String lastDay = DAY.format(to.minusMillis(1).atZone(zone));
-    return "%s, %s to %s (%s)".formatted(scope, DAY.format(from.atZone(zone)), lastDay, zone);
+    return "%s, %s (%s)".formatted(scope, days(from, to), zone);
+  }
+
+  /** Returns the days of the previous period, such as {@code 1 Feb 2026 to 28 Feb 2026}. */
+  String previousDays() {
+    return days(previousFrom(), from);
+  }
+
+  private String days(Instant start, Instant end) {
+    return DAY.format(start.atZone(zone)) + " to " + DAY.format(end.minusMillis(1).atZone(zone));
   }
 }

@@ -50,11 +50,12 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
     Instant now = Instant.now();
     ResultTable table;
     if (isDoraTable) {
-      table = new DoraTable(result.at("/meta/0/name").asText(), filter, now).table(data);
+      String kind = result.at("/meta/0/name").asText();
+      table = new DoraTable(kind, filter, now).table(data, new Verdicts(clickhouse, filter, kind));
     } else if (panel.name().equals("dora")) {
-      table = DoraSummary.of(data, filter, now).table();
+      table = DoraSummary.of(data, filter, now).table(Verdicts.ofFilter(clickhouse, filter));
     } else if (panel.chart() == Panel.Chart.VALUE) {
-      table = new Headlines(data, filter, now).table();
+      table = new Headlines(data, filter, now).table(Verdicts.ofFilter(clickhouse, filter));
     } else {
       table = ResultTable.of(result, filter, people);
     }

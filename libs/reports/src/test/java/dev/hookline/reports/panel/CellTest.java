@@ -18,9 +18,13 @@ class CellTest {
   @CsvSource({
     "0, SECONDS, 0 s",
     "59.6, SECONDS, 1 min",
-    "3599, SECONDS, 59 min",
+    "416, SECONDS, 7 min",
+    "3569, SECONDS, 59 min",
+    "3599, SECONDS, 1 h",
     "3600, SECONDS, 1 h",
-    "86399, SECONDS, 23 h 59 min",
+    "86369, SECONDS, 23 h 59 min",
+    "86399, SECONDS, 1 d",
+    "172000, SECONDS, 2 d",
     "183600, SECONDS, 2 d 3 h",
     "0.125, SHARE, 13 %",
     "0.053, SHARE, 5.3 %",
@@ -53,22 +57,6 @@ class CellTest {
     assertThat(Cell.trend(json("[0, null, 5, 10]").valueStream().toList()).text())
         .isEqualTo("▁ ▅█");
     assertThat(Cell.trend(json("[0, 0]").valueStream().toList()).text()).isEqualTo("▁▁");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "30, 20, NUMBER, 20, +50 %",
-    "20, 20, NUMBER, 20, ±0 %",
-    "3, 1, NUMBER, 1, –",
-    "60, 0, SECONDS, 50, –",
-    "0.04, 0.01, SHARE, 100, +3 points",
-    "0.01, 0, SHARE, 100, +1 point",
-    "0.5, 0, SHARE, 9, –",
-    "null, 0.2, SHARE, 100, –"
-  })
-  void aChangeOfAShareIsInPointsAndFewObjectsGiveNone(
-      String value, String before, ColumnUnit unit, long sample, String text) throws Exception {
-    assertThat(Cell.change(json(value), json(before), unit, sample).text()).isEqualTo(text);
   }
 
   private static String text(String value, String type) throws Exception {

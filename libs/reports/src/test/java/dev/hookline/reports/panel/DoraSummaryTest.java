@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,7 +66,7 @@ class DoraSummaryTest {
 
   @Test
   void deploymentsWithoutChangesNameTheNextStep() throws IOException {
-    ResultTable table = summary("2025-01-01", "2026-03-30", "").table();
+    ResultTable table = summary("2025-01-01", "2026-03-30", "").table(Map.of());
     assertThat(table.rows().get(1).get(2).text()).isEqualTo("no changes");
     assertThat(table.notes()).anyMatch(note -> note.contains("needs its repository and commit"));
   }
@@ -82,7 +83,7 @@ class DoraSummaryTest {
 
   private static List<Cell> frequency(String firstEvent, String now, String team)
       throws IOException {
-    return summary(firstEvent, now, team).table().rows().get(0);
+    return summary(firstEvent, now, team).table(Map.of()).rows().get(0);
   }
 
   /** One service was deployed 8 times in the four weeks from 2 March, and 4 times before. */

@@ -65,6 +65,22 @@ class PanelsIT {
       FROM numbers(61)
       """;
 
+  /**
+   * The lead time of s7 shifted on Monday, 2 February, in Berlin. Too few of its deployments
+   * failed.
+   */
+  private static final String FINDINGS =
+      """
+      INSERT INTO findings FORMAT JSONEachRow
+      {"org": "large", "computed_at": "2026-03-02 00:00:00",
+       "findings": [{"kind": "shift", "subject_kind": "service", "subject": "s7", "services": ["s7"],
+                     "metric": "lead-time", "is_worse": true, "since": "2026-02-01 23:00:00"}],
+       "series": [{"subject_kind": "service", "subject": "s7", "metric": "lead-time", "verdict": "shift"},
+                  {"subject_kind": "service", "subject": "s7", "metric": "change-failure-rate", "verdict": "too little data"},
+                  {"subject_kind": "service", "subject": "s8", "metric": "lead-time", "verdict": "no shift"},
+                  {"subject_kind": "team", "subject": "s9", "metric": "lead-time", "verdict": "no shift"}]}
+      """;
+
   private static ClickHouseClient client;
   private static PanelReader reader;
 
@@ -77,7 +93,7 @@ class PanelsIT {
         .applyCatalog("acme", SimulatedDatabase.CATALOG)
         .reportDeployment("calm", END.minusSeconds(3_600))
         .computeFacts();
-    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED).forEach(sql -> client.text(sql, "TSV"));
+    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, FINDINGS).forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
 
@@ -95,15 +111,20 @@ class PanelsIT {
       assertThat(row.get("link").text()).isEqualTo(kind + ":" + name);
       for (Map<String, Cell> metric : rows("dora", filter(org, kind, name))) {
         String column = metric.get("metric").value().asText().replace('-', '_');
-        assertThat(texts(row, column, column + "_counts", column + "_change", column + "_trend"))
+        assertThat(texts(row, column, column + "_counts", column + "_verdict", column + "_trend"))
             .as(name + " " + column)
-            .isEqualTo(texts(metric, "value", "counts", "change", "trend"));
+            .isEqualTo(texts(metric, "value", "counts", "verdict", "trend"));
+      }
+      for (Map<String, Cell> metric : rows("pull-request-summary", filter(org, kind, name))) {
+        if (metric.get("metric").value().asText().equals("time-to-first-review")) {
+          assertThat(row.get("time_to_first_review").text()).isEqualTo(metric.get("value").text());
+        }
       }
     }
   }
 
   @Test
-  void amongHundredsOfServicesTheOneWithSlowReviewsIsNamed() {
+  void amongHundredsOfServicesOnlyTheTestedOnesHaveAVerdict() {
     PanelFilter filter = filter("large");
     List<Map<String, Cell>> rows = rows("services", filter);
 
@@ -112,20 +133,50 @@ class PanelsIT {
     assertThat(texts(rows.get(0), "service", "lead_time", "lead_time_counts"))
         .containsExactly("library", "–", "no deployments");
     assertThat(rows)
-        .filteredOn(row -> row.get("review_time_change").value().asInt() != 0)
-        .extracting(row -> texts(row, "service", "review_time", "review_time_change"))
-        .containsExactly(List.of("s7", "1 d 1 h", "+1150 %"));
+        .filteredOn(row -> !row.get("lead_time_verdict").value().asText().isEmpty())
+        .extracting(
+            row -> texts(row, "service", "lead_time_verdict", "change_failure_rate_verdict"))
+        .containsExactly(
+            List.of("s7", "worse since 2 Feb", "too little data to tell"),
+            List.of("s8", "no shift found", "–"));
     assertThat(rows)
         .filteredOn(
             row -> row.get("change_failure_rate_counts").text().equals("no source of failures"))
         .extracting(row -> row.get("service").text())
         .containsExactly("s9");
-    assertThat(table("services", filter).notes())
-        .containsExactly(
-            "The lead time of s7 grew from 4 h to 1 d 3 h."
-                + " The wait for a first review grew most: from 1 h to 1 d on average.");
     assertThat(rows("services", filter("large", "period", "day", "from", "2023-01-01")))
         .allSatisfy(row -> assertThat(row.get("lead_time_trend").value()).hasSize(13));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2026-02-23, 2026-03-02, 1 d 3 h, 1 d 3 h, worse since 2 Feb, –",
+    "2026-01-19, 2026-01-26, 4 h, 4 h, –, elite performer"
+  })
+  void aLastingShiftIsMarkedFromItsDateOnAndHasNoBand(
+      String from, String to, String value, String before, String verdict, String band) {
+    PanelFilter filter = filter("large", "service", "s7", "from", from, "to", to);
+
+    assertThat(texts(rows("dora", filter).get(1), "value", "before", "verdict", "band"))
+        .containsExactly(value, before, verdict, band);
+    assertThat(rows("findings", filter))
+        .extracting(row -> texts(row, "subject", "since_day", "tested_series", "small_series"))
+        .containsExactly(List.of("s7", "2026-02-02", "1", "1"));
+  }
+
+  @Test
+  void thePreviousPeriodHasItsDates() {
+    assertThat(table("dora", filter("acme")).columns().get(3).label())
+        .isEqualTo("before (5 Jan 2026 to 1 Feb 2026)");
+  }
+
+  @Test
+  void aServiceWithoutARecentDeploymentNamesItsLastOne() {
+    PanelFilter later = filter("large", "service", "s1", "from", "2026-05-04", "to", "2026-05-11");
+
+    assertThat(table("dora", later).notes())
+        .containsExactly(
+            "Nothing was deployed to production in this period. The last deployment was on 2026-03-01.");
   }
 
   @Test
@@ -194,8 +245,9 @@ class PanelsIT {
   @Test
   void aCountIsNotComparedWithATimeThatTheDataCoversOnlyPartly() {
     Map<String, Cell> runs = rows("ci-summary", filter("acme", "from", "2026-01-12")).get(0);
-    assertThat(texts(runs, "before", "change")).containsOnly("–");
-    assertThat(rows("ci-summary", filter("acme")).get(0).get("change").text()).endsWith(" %");
+    assertThat(runs.get("before").text()).isEqualTo("–");
+    assertThat(rows("ci-summary", filter("acme")).get(0).get("before").value().asInt())
+        .isPositive();
   }
 
   @Test

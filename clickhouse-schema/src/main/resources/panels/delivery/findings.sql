@@ -1,0 +1,37 @@
+-- title: Findings
+-- order: 100
+-- chart: findings
+-- about: What changed in the last 26 weeks, for any time range. A shift is a lasting change that a statistical test tells from chance. A series is one metric of a service, a team or the organisation. The test misses small shifts, and most shifts of a small service. What happened in the same weeks need not be the cause.
+-- Without a finding there is one row, whose kind is empty. Before the first computation there is no row.
+WITH (
+    SELECT groupUniqArray(service) FROM v_services WHERE org = {org:String} AND {repo_id:UInt64} <> 0 AND repo_id = {repo_id:UInt64}
+) AS services_of_repository
+SELECT *
+FROM
+(
+    WITH
+        multiIf(
+            {service:String} <> '', subject_kind = 'service' AND subject = {service:String},
+            {team:String} <> '', subject_kind = 'team' AND subject = {team:String},
+            {repo_id:UInt64} <> 0, subject_kind = 'service' AND has(services_of_repository, subject),
+            true) AS is_selected
+    SELECT
+        computed_at,
+        countIf(is_selected AND verdict <> 'too little data') AS tested_series,
+        countIf(is_selected AND verdict = 'too little data') AS small_series
+    FROM internal_series
+    WHERE org = {org:String}
+    GROUP BY computed_at
+) AS computation
+LEFT JOIN
+(
+    SELECT
+        computed_at, position, kind, subject_kind, subject, metric, is_worse, since_day, previous_value, value, text, detail,
+        weeks, weekly_values, count() OVER () AS all_rows
+    FROM internal_findings(org = {org:String}, tz = {tz:String})
+    WHERE ({service:String} = '' OR has(services, {service:String}))
+        AND ({team:String} = '' OR has(teams, {team:String}))
+        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64} OR (repo_id = 0 AND hasAny(services, services_of_repository)))
+) AS found USING (computed_at)
+ORDER BY position
+LIMIT 200

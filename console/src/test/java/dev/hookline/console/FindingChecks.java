@@ -1,0 +1,162 @@
+package dev.hookline.console;
+
+import static dev.hookline.console.ConsoleBrowser.HTML;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.testsupport.browser.Browser;
+import java.io.IOException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Findings, and the marks that they give. Runs within {@link WebPageIT}. The console caches its
+ * responses, so each test has its own {@code from}.
+ */
+abstract class FindingChecks {
+  private static final String COMPUTATION =
+      """
+      INSERT INTO findings FORMAT JSONEachRow
+      {"org": "acme", "computed_at": "%s 06:30:00", "findings": [%s], "series": [
+        {"subject_kind": "service", "subject": "acme/shop", "metric": "lead-time", "verdict": "shift"},
+        {"subject_kind": "service", "subject": "acme/shop", "metric": "change-failure-rate", "verdict": "too little data"},
+        {"subject_kind": "team", "subject": "search", "metric": "lead-time", "verdict": "no shift"}]}
+      """;
+
+  private final LocalDate since =
+      LocalDate.now(ZoneOffset.UTC).with(DayOfWeek.MONDAY).minusWeeks(2);
+  private final String shift = finding("shift", "service", "acme/shop", "lead-time");
+  private final String stall = finding("stall", "service", "acme/shop", "deployment-frequency");
+  private final String job = finding("flaky job", "repository", "acme/shop", "flaky-jobs");
+  private final String hostile = finding("shift", "service", HTML, "lead-time");
+
+  private final ConsoleBrowser console;
+  private final Browser browser;
+  private final ClickHouseClient writer;
+
+  FindingChecks(ConsoleBrowser console, ClickHouseClient writer) {
+    this.console = console;
+    this.browser = console.browser();
+    this.writer = writer;
+  }
+
+  @AfterEach
+  void removeFindings() {
+    writer.text("TRUNCATE TABLE findings", "TSV");
+  }
+
+  @Test
+  void theFirstFewComeFirstAsTextAndTheOthersOnDemand() throws IOException {
+    compute(hostile, shift, stall, job, hostile.replace("true", "false"), hostile);
+    console.open("org=acme&from=3d", PeopleVisibility.HIDDEN);
+
+    assertThat(browser.texts("#page > :first-child h2")).containsExactly("Findings");
+    assertThat(visibleStates()).containsExactly("Worse", "Worse", "Stall", "Flaky job");
+    assertHostileNamesAreText();
+    browser.click(".findings .more");
+    assertThat(visibleStates()).endsWith("Flaky job", "Better", "Worse");
+    console.assertAccessibleInBothThemes();
+
+    console.openReport("acme");
+    assertHostileNamesAreText();
+    assertThat(browser.texts("a[href^='?']")).as("links that need a console").isEmpty();
+  }
+
+  @Test
+  void eachKindLeadsToItsRows() {
+    compute(shift, stall, job);
+    console.open("org=acme&team=shop&from=4d");
+    browser.click(".findings li:nth-child(1) a");
+    browser.awaitText("dialog[open] .total", "the median of");
+    assertThat(browser.evaluate("location.search").asText())
+        .isEqualTo("?org=acme&service=acme%2Fshop&from=" + since + "&explain=lead-time");
+    browser.click("dialog button");
+
+    browser.awaitText("#scope", "service acme/shop");
+    browser.click(".findings li:nth-child(2) a");
+    awaitScrolledTo("not-yet-live");
+    browser.click(".findings li:nth-child(3) a");
+    browser.awaitText("#scope", "acme, acme/shop, ");
+    awaitScrolledTo("flaky-jobs");
+  }
+
+  @Test
+  void aMarkedCellLeadsToItsFindingAndMarkedTiles() throws IOException {
+    compute(hostile, shift, stall);
+    console.open("org=acme&page=services&from=27d");
+    assertThat(browser.texts("#panel-services [data-mark]")).hasSize(2);
+    assertThat(browser.texts("#panel-teams .verdict")).containsExactly("No shift found");
+    browser.clickAt(
+        """
+        { const cell = document.querySelector("td:has([data-mark=worse])");
+          cell.scrollIntoView({ block: "center" });
+          const { x, y } = cell.getBoundingClientRect(); [x + 12, y + 12] }
+        """);
+
+    browser.awaitText("#panel-dora", "Too little data to tell");
+    assertThat(browser.texts(".findings h3")).containsExactly("acme/shop", "acme/shop");
+    assertThat(browser.texts("#panel-dora [data-mark]"))
+        .zipSatisfy(
+            List.of("Stalled", "Worse"),
+            (text, word) -> assertThat(text).startsWith(word + " since " + since.getDayOfMonth()));
+    assertThat(browser.texts(".values > :has([data-mark]) .tag")).isEmpty();
+    console.assertAccessibleInBothThemes();
+  }
+
+  @Test
+  void withoutAFindingThePageSaysWhatWasTested() {
+    console.open("org=acme&from=5d");
+    browser.awaitText(".findings", "Nothing has been tested yet");
+
+    compute();
+    console.open("org=acme&from=6d");
+    assertThat(browser.texts(".findings").get(0))
+        .contains("does not mean that all is well", "tested for a shift: 2.")
+        .contains("too little data to tell: 1.", since.plusWeeks(2) + " 06:30");
+    assertThat(browser.texts("[data-mark], [data-sign]")).isEmpty();
+  }
+
+  private void assertHostileNamesAreText() {
+    assertThat(browser.texts(".findings h3").get(0)).isEqualTo(HTML);
+    assertThat(browser.texts(".findings .sentences")).allMatch(text -> text.contains(HTML));
+    assertThat(browser.texts("img[src=x]")).isEmpty();
+  }
+
+  private List<String> visibleStates() {
+    return browser.strings(
+        "[...document.querySelectorAll('.findings li .tag')].filter(e => e.offsetParent).map(e => e.textContent)");
+  }
+
+  private void awaitScrolledTo(String panel) {
+    browser.awaitTrue(
+        "scrollY > 0 && document.querySelector('#panel-%s')?.getBoundingClientRect().top < innerHeight"
+            .formatted(panel));
+  }
+
+  private void compute(String... findings) {
+    String all = String.join(",", findings);
+    writer.text(COMPUTATION.formatted(since.plusWeeks(2), all), "TSV");
+  }
+
+  private String finding(String kind, String subjectKind, String subject, String metric) {
+    return """
+        {"kind": "%s", "subject_kind": "%s", "subject": "%s", "services": ["%3$s"], "teams": ["shop"], "metric": "%s",
+         "is_worse": true, "since": "%s 00:00:00", "previous_value": 1, "value": 6, "text": "%s", "detail": "%6$s",
+         "weeks": ["%s", "%5$s", "%s"], "weekly_values": [1, 6, null]}
+        """
+        .formatted(
+            kind,
+            subjectKind,
+            subject,
+            metric,
+            since,
+            HTML,
+            since.minusWeeks(1),
+            since.plusWeeks(1));
+  }
+}

@@ -1,0 +1,130 @@
+// Shows the panel findings: the sentences of each finding, its weekly values, and a link to its rows.
+import { capitalized, element, folded } from "./dom.js";
+
+const FIRST_FEW = { shownRows: 4, maxUnfoldedRows: 5 };
+const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
+const NOT_COMPUTED =
+  "Nothing has been tested yet. The worker computes the findings within a minute of the first metrics.";
+const NONE =
+  "Nothing was found. That does not mean that all is well: the test misses small shifts, and problems older than 26 weeks.";
+/** The panels that list the rows of a finding. The rows of a shift are in its explanation. */
+const LISTS = {
+  stall: { page: "delivery", panel: "not-yet-live", text: "See what waits" },
+  "flaky job": { page: "ci", panel: "flaky-jobs", text: "See the flaky jobs" },
+  "starved job": { page: "ci", panel: "waiting-jobs", text: "See the waiting jobs" },
+};
+const LEVELS = { worse: "bad", stall: "bad", better: "good" };
+const SHIFTED_ROWS = {
+  "lead-time": "See the changes",
+  "time-to-first-review": "See the pull requests",
+};
+
+/** Creates the content of the card. link(changes) returns a URL. A report has no links. */
+export function findingViews({ columns, rows }, link) {
+  if (rows.length === 0) return [element("p", { class: "nothing" }, NOT_COMPUTED)];
+  const field = (row, part) =>
+    Object.fromEntries(columns.map(({ name }, i) => [name, row[i][part]]));
+  const items = rows
+    .map((row) => field(row, "value"))
+    .filter(({ kind }) => kind)
+    .map((finding) => findingView(finding, link));
+  return [
+    items.length > 0
+      ? folded(element("ol", {}, items), FIRST_FEW)
+      : element("p", { class: "nothing" }, NONE),
+    coverageView(field(rows[0], "text")),
+  ];
+}
+
+function coverageView({ tested_series: tested, small_series: small, computed_at: computedAt }) {
+  return element(
+    "p",
+    { class: "legend" },
+    `Series tested for a shift: ${tested}. With too little data to tell: ${small}. Computed at ${computedAt}.`,
+  );
+}
+
+function findingView(finding, link) {
+  const { kind, subject, subject_kind: subjectKind, is_worse: isWorse, text, detail } = finding;
+  const direction = isWorse ? "worse" : "better";
+  const state = kind === "shift" ? direction : kind;
+  const linkText = LISTS[kind]?.text ?? SHIFTED_ROWS[finding.metric] ?? "See the deployments";
+  return element(
+    "li",
+    { "data-level": LEVELS[state] ?? "warning" },
+    element(
+      "div",
+      { class: "subject" },
+      element("h3", {}, subject),
+      element("span", { class: "label" }, capitalized(subjectKind)),
+      element("span", { class: "tag" }, capitalized(state)),
+    ),
+    element(
+      "div",
+      { class: "sentences" },
+      element("p", {}, text),
+      element(
+        "p",
+        {},
+        detail,
+        " ",
+        link && element("a", { href: rowsLink(finding, link) }, linkText),
+      ),
+    ),
+    finding.weeks.length > 0 && weeksView(finding),
+  );
+}
+
+/** Returns the URL of a finding's rows. It replaces the filters by the finding's subject and time range. */
+function rowsLink({ kind, subject, subject_kind: subjectKind, metric, since_day: from }, link) {
+  const name = { service: "service", team: "team", repository: "repo" }[subjectKind];
+  const filter = { service: "", team: "", repo: "", ...(name && { [name]: subject }) };
+  const list = LISTS[kind];
+  const range = kind === "stall" ? {} : { from, to: "", period: "" };
+  return list
+    ? `${link({ ...filter, ...range, page: list.page })}#panel-${list.panel}`
+    : link({ ...filter, ...range, explain: metric });
+}
+
+/** Draws a bar for each week. The weeks since the finding began are coloured and shaded. */
+function weeksView({
+  kind,
+  weeks,
+  weekly_values: values,
+  since_day: since,
+  value,
+  previous_value: previous,
+}) {
+  const isShift = kind === "shift";
+  const first = Math.max(
+    0,
+    weeks.findLastIndex((week) => week <= since),
+  );
+  const step = 100 / weeks.length;
+  // One extreme week must not flatten the shift.
+  const highest =
+    Math.min(Math.max(...values), isShift ? 3 * Math.max(value, previous) : Infinity) || 1;
+  const height = (amount) => 1 + 39 * Math.min(1, amount / highest);
+  const bars = values.map((amount, i) =>
+    amount === null ? "" : `M${(i + 0.1) * step} 40v${-height(amount)}h${0.8 * step}V40z`,
+  );
+  const day = (date) => DAY.format(new Date(date));
+  const path = (name, d) => element("path", { class: name, d });
+  return element(
+    "div",
+    { class: "weeks", role: "img", "aria-label": `Weekly values, marked since ${day(since)}` },
+    element(
+      "svg",
+      { viewBox: "0 0 100 40", preserveAspectRatio: "none" },
+      path("shade", `M${first * step} 0H100V40H${first * step}z`),
+      path("before", bars.slice(0, first).join("")),
+      path("since", bars.slice(first).join("")),
+    ),
+    element(
+      "div",
+      {},
+      element("span", { style: `flex-basis: ${first * step}%` }, first > 5 && day(weeks[0])),
+      element("strong", {}, `since ${day(since)}`),
+    ),
+  );
+}
