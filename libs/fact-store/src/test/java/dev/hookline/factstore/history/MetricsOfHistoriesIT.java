@@ -74,7 +74,7 @@ class MetricsOfHistoriesIT {
             "SELECT name, if(engine = 'ReplacingMergeTree', 'FINAL', '') FROM system.tables"
                 + " WHERE database = currentDatabase() AND name IN"
                 + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
-                + " AND NOT match(name, '^fill_|^fact_|^[.]inner|event|employee|hook_checks|missed|completeness|job_urls')")
+                + " AND NOT match(name, '^fill_|^fact_|^[.]inner|event|employee|hook_checks|missed|completeness|job_urls|findings|internal_series')")
         .stream()
         // Reports to the API are ordered by their receipt, so a delay does change them.
         .filter(table -> !table.contains("_reports"))

@@ -12,7 +12,8 @@ final class OwnershipHistories {
 
   private static final String TEAMS = "SELECT teams FROM v_pull_requests ORDER BY number";
   private static final String TURNS =
-      "SELECT number, next_actor, waiting_since FROM v_review_queue ORDER BY number";
+      "SELECT number, next_actor, waiting_since FROM v_review_queue(at = now())"
+ + " WHERE org = '%s' ORDER BY number";
 
   private OwnershipHistories() {}
 
@@ -23,6 +24,7 @@ final class OwnershipHistories {
     histories.add("the turn passes between author and reviewers", OwnershipHistories::turns);
     histories.add("an approval ends the wait", OwnershipHistories::approvals);
     histories.add("a review ends its request", OwnershipHistories::requests);
+    histories.add("GitLab lists the reviewers", OwnershipHistories::gitLabRequests);
     histories.add("review load shows the spread", OwnershipHistories::reviewLoad);
   }
 
@@ -96,7 +98,7 @@ final class OwnershipHistories {
     h.open("2 09:00", "closed").close(h.ada, at("2 10:00"));
     open(h, h.dependabot, "2 09:00");
     h.expect(
-        TURNS,
+        TURNS.formatted(h.org()),
         "1 reviewers 2 09:00",
         "2 author 2 10:00",
         "3 reviewers 2 11:00",
@@ -117,7 +119,7 @@ final class OwnershipHistories {
     SimulatedPullRequest.Review approval = stale.review(h.bob, at("2 10:00"), "approved");
     h.shop.push(h.ada, at("2 11:00"), "stale", h.shop.commit(h.ada, at("2 11:00"), "README"));
     stale.dismiss(h.ada, at("2 11:00"), approval);
-    h.expect(TURNS, "2 author 2 10:00", "3 reviewers 2 11:00");
+    h.expect(TURNS.formatted(h.org()), "2 author 2 10:00", "3 reviewers 2 11:00");
   }
 
   private static void requests(GoldenHistory h) {
@@ -135,6 +137,16 @@ final class OwnershipHistories {
         "waits_for, author_login, reviewer_logins",
         "author ada ['cy','team core']",
         "reviewers ada ['not known']");
+  }
+
+  private static void gitLabRequests(GoldenHistory h) {
+    GitLabProject project = new GitLabProject(h);
+    project.mergeRequest("2 09:00", "open", "opened", "{}");
+    project.mergeRequest("2 10:00", "update", "opened", "{}");
+    h.replace(
+        "\"object_attributes\":{",
+        "\"reviewers\":[{\"username\":\"bob\"}],\"object_attributes\":{\"reviewer_ids\":[2],");
+    h.expectPanel("waiting-for-review", "waits_for, reviewer_logins", "reviewers ['bob']");
   }
 
   private static void reviewLoad(GoldenHistory h) {

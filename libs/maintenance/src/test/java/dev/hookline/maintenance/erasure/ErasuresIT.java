@@ -82,6 +82,8 @@ class ErasuresIT {
     run(
         "CREATE TABLE added_later (n UInt8, notes Array(Nullable(String))) ENGINE = MergeTree ORDER BY n");
     run("INSERT INTO added_later VALUES (1, ['by barbara', NULL])");
+    run(
+        "INSERT INTO findings (org, series) VALUES ('acme', [('team', 'core', 'lead-time', 'no shift', 40)])");
     sendMessage("first");
     FactStore.updateAll(writer);
     numbersBefore = numbers();

@@ -92,8 +92,12 @@ public final class PathTree {
     return this;
   }
 
-  /** Adds one field of each element of an array, for {@link Fields#values}. Returns this tree. */
+  /**
+   * Adds one field of each element of an array, for {@link Fields#values}. {@link Fields#kind}
+   * tells an empty array from a missing one. Returns this tree.
+   */
   public PathTree withValues(String array, String field) {
+    node(array).selected = true;
     return withElements(array, List.of(field), element -> !element.id(field).isEmpty());
   }
 
