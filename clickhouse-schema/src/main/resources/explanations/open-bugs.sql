@@ -18,8 +18,8 @@ WHERE org = {org:String} AND resolved_at IS NULL AND is_bug
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
-    AND ({team:String} = '' OR (source, assignee_id) IN (
+    AND ({team:String} = '' OR ({team:String} = 'no team') <> ((source, ifNull(assignee_id, '')) IN (
         SELECT a.source, a.account_id
         FROM v_accounts AS a INNER JOIN v_team_memberships AS t ON a.org = t.org AND a.person = t.person
-        WHERE a.org = {org:String} AND t.team = {team:String}))
+        WHERE a.org = {org:String} AND has([t.team, 'no team'], {team:String}))))
     AND ({series:String} = '' OR ifNull(priority, 'none') = {series:String})

@@ -13,7 +13,7 @@ final class OwnershipHistories {
   private static final String TEAMS = "SELECT teams FROM v_pull_requests ORDER BY number";
   private static final String TURNS =
       "SELECT number, next_actor, waiting_since FROM v_review_queue(at = now())"
- + " WHERE org = '%s' ORDER BY number";
+          + " WHERE org = '%s' ORDER BY number";
 
   private OwnershipHistories() {}
 

@@ -10,13 +10,15 @@ import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Turns the rows of internal_dora_groups into one row for each service or team, sorted by name.
+ * Turns the rows of internal_dora_groups into one row for each service or team, sorted by name. "no
+ * team" is the last row.
  *
  * @param kind {@code service} or {@code team}: the column with the names
  */
@@ -27,12 +29,15 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
 
   private static final String FIRST_REVIEW = "first_review_median_seconds";
   private static final Explanation EXPLANATION = Panels.explanations().get("time-to-first-review");
+  private static final Comparator<String> ORDER =
+      Comparator.<String, Boolean>comparing(PanelFilter.NO_TEAM::equals)
+          .thenComparing(Comparator.naturalOrder());
 
   /** The rows of one service or team. A range without activity has a missing node. */
   private record Group(JsonNode total, JsonNode previous) {}
 
   ResultTable table(JsonNode data, Verdicts verdicts) {
-    Map<String, ObjectNode> spansByName = new TreeMap<>();
+    Map<String, ObjectNode> spansByName = new TreeMap<>(ORDER);
     for (JsonNode row : data) {
       spansByName
           .computeIfAbsent(row.path(kind).asText(), name -> JsonNodeFactory.instance.objectNode())
