@@ -35,7 +35,7 @@ imports:
   # With a token in apis.yaml: the GitHub webhook secret of its organisation, which signs the fetched parents of commits.
   secret: "${HOOKLINE_IMPORT_SECRET:-}"
 destinations:
-  # The shipped rules send here. Without a URL they are off.
+  # The shipped alerts go here. Without a URL they are off.
   team:
     url: "${HOOKLINE_ALERT_URL:-}"
     template: slack
@@ -43,3 +43,32 @@ destinations:
     # 'private' also allows http:// and private addresses
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     timeout: "${HOOKLINE_ALERT_TIMEOUT:-15s}"
+  # The weekly digest (docs/read/digest-and-comments.md#the-weekly-digest).
+  digest:
+    url: "${HOOKLINE_DIGEST_URL:-}"
+    template: slack
+    network: "${HOOKLINE_ALERT_NETWORK:-public}"
+    concurrency: 1
+  # "Live in ..." on pull requests and tickets (docs/read/digest-and-comments.md#comments).
+  # After an unknown outcome they wait for an operator instead of commenting twice.
+  github-comments:
+    url: "${HOOKLINE_GITHUB_COMMENTS_URL:-}"
+    headers: {Authorization: "${HOOKLINE_GITHUB_COMMENTS_AUTH:-}"}
+    template: comment
+    network: "${HOOKLINE_ALERT_NETWORK:-public}"
+    onUnknown: hold
+    concurrency: 1
+  gitlab-comments:
+    url: "${HOOKLINE_GITLAB_COMMENTS_URL:-}"
+    headers: {Authorization: "${HOOKLINE_GITLAB_COMMENTS_AUTH:-}"}
+    template: comment
+    network: "${HOOKLINE_ALERT_NETWORK:-public}"
+    onUnknown: hold
+    concurrency: 1
+  jira-comments:
+    url: "${HOOKLINE_JIRA_COMMENTS_URL:-}"
+    headers: {Authorization: "${HOOKLINE_JIRA_COMMENTS_AUTH:-}"}
+    template: jira-comment
+    network: "${HOOKLINE_ALERT_NETWORK:-public}"
+    onUnknown: hold
+    concurrency: 1

@@ -99,7 +99,8 @@ worker:
   # A Secret with tokens and URLs. "${file:KEY}" in `settings` and `apis` refers to one of its keys.
   # They must differ from the keys of gateway.secret: the pod of the commands has both in one directory.
   secret: ""
-  # The shipped rules send to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
+  # The shipped alerts go to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
+  # docs/read/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments` and `jira-comments`.
   settings: {}
   # For reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
   apis: {}

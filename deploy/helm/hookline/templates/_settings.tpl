@@ -93,6 +93,10 @@ flink: http://{{ .Release.Name }}-jobmanager:8081
 rules: {{ empty .Values.worker.rules | ternary "/opt/hookline/rules" "/etc/hookline-rules" }}
 destinations:
   team: {template: slack}
+  digest: {template: slack, concurrency: 1}
+  github-comments: {template: comment, onUnknown: hold, concurrency: 1}
+  gitlab-comments: {template: comment, onUnknown: hold, concurrency: 1}
+  jira-comments: {template: jira-comment, onUnknown: hold, concurrency: 1}
 erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"
 {{ include "hookline.kafkaWithJobGroup" . }}

@@ -219,7 +219,8 @@ class ReleaseRecorder {
         Map.of(),
         body.getBytes(UTF_8),
         null,
-        null);
+        null,
+        List.of());
   }
 
   private void pack(Path home, Path fixture, Path archive) throws IOException {

@@ -2,6 +2,7 @@ package dev.hookline.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleQuery;
@@ -10,8 +11,10 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.status.WorkerProbe;
 import dev.hookline.outbox.Message;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,13 +35,39 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline alerts}. */
 @Command(
     name = "alerts",
-    description = "Test a rule without sending anything.",
+    description = "List the worker's rules, or test one without sending anything.",
     mixinStandardHelpOptions = true)
-public final class AlertsCommand {
+public final class AlertsCommand implements Runnable {
   private final CliContext context;
+
+  @Mixin private InstallationOption listed = new InstallationOption();
 
   AlertsCommand(CliContext context) {
     this.context = context;
+  }
+
+  /** Prints the state of each rule. It asks the worker, whose variables may differ from ours. */
+  @Override
+  public void run() {
+    URI worker =
+        listed
+            .load(context)
+            .worker()
+            .orElseThrow(
+                () -> HooklineException.error("the installation has no worker; set its 'worker'"));
+    JsonNode alerts = new WorkerProbe(worker).alerts();
+    if (alerts.has("problem")) {
+      throw HooklineException.error(alerts.get("problem").asText());
+    }
+    Terminal terminal = context.terminal(false);
+    for (JsonNode rule : alerts.path("rules")) {
+      terminal.printLine(
+          "%-18s %-8s %s"
+              .formatted(
+                  rule.path("rule").asText(),
+                  rule.path("state").asText(),
+                  rule.path("detail").asText()));
+    }
   }
 
   @Command(
@@ -133,7 +162,7 @@ public final class AlertsCommand {
   private static void print(Terminal terminal, Message message, boolean withBody) {
     String at =
         message.causedAt() == null ? "" : message.causedAt().truncatedTo(ChronoUnit.SECONDS) + "  ";
-    terminal.printLine(at + message.org() + "  " + message.text());
+    (at + message.org() + "  " + message.text()).lines().forEach(terminal::printLine);
     if (withBody) {
       terminal.printLine("  " + OutboxCommand.masked(new String(message.body(), UTF_8)));
     }

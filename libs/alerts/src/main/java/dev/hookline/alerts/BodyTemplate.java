@@ -26,7 +26,7 @@ public final class BodyTemplate {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
   private static final List<String> BUILT_IN =
-      List.of("slack", "pagerduty", "jira-comment", "json");
+      List.of("slack", "pagerduty", "jira-comment", "comment", "json");
 
   private final JsonNode json;
 

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param topic the Kafka topic to write to, instead of a URL
  * @param template a built-in template, or a JSON file in the directory of the rules
  * @param fields further values for the template
- * @param headers HTTP headers added to each request
+ * @param headers HTTP headers added to each request; an empty one is skipped
  * @param secrets each signs the request; an empty entry is skipped
  * @param timeout the timeout of one attempt; a lease lasts twice as long
  * @param concurrency concurrent requests per worker
@@ -28,7 +28,7 @@ public record DestinationConfig(
     Optional<String> topic,
     @Setting("json") String template,
     Map<String, Secret> fields,
-    Map<String, Secret> headers,
+    Map<String, Optional<Secret>> headers,
     @Setting(max = "2") List<Optional<Secret>> secrets,
     @Setting("public") Network network,
     @Setting("retry") OnUnknown onUnknown,

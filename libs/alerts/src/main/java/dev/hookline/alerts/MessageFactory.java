@@ -1,14 +1,19 @@
 package dev.hookline.alerts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageIds;
+import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a row of a rule into its message. */
@@ -31,6 +36,11 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
   private static final int MAX_TEXT_LENGTH = 1_000;
 
   private static final int MAX_VALUE_LENGTH = 400;
+
+  /** A line of the text that starts with it is a list. */
+  private static final String BULLET = "•";
+
+  private static final int MAX_LIST_ITEMS = 20;
 
   /** Validates that every placeholder in the text and the template will have a value. */
   void validate(Set<String> columns) {
@@ -95,17 +105,56 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         orderKey,
         resolves,
         text,
-        Map.of("webhook-id", id.toString()),
+        headers(id, row),
         template.render(values),
         causedAt,
-        rule.expire());
+        rule.expire(),
+        row.path("once_keys")
+            .valueStream()
+            .map(key -> MessageIds.of(org, rule.name(), subject, key.asText(), rule.destination()))
+            .distinct()
+            .toList());
+  }
+
+  private static Map<String, String> headers(UUID id, ObjectNode row) {
+    String path =
+        row.path("url_path")
+            .valueStream()
+            .map(segment -> "/" + URLEncoder.encode(segment.asText(), UTF_8).replace("+", "%20"))
+            .collect(Collectors.joining());
+    return path.isEmpty()
+        ? Map.of("webhook-id", id.toString())
+        : Map.of("webhook-id", id.toString(), Message.URL_PATH, path);
   }
 
   private String text(ObjectNode row, BinaryOperator<String> escape) {
-    return BodyTemplate.fill(
-        rule.text(),
-        row,
-        (column, value) -> escape.apply(column, truncate(value, MAX_VALUE_LENGTH)));
+    BinaryOperator<String> safe =
+        (column, value) -> escape.apply(column, truncate(value, MAX_VALUE_LENGTH));
+    List<String> lines = new ArrayList<>();
+    for (String line : rule.text().lines().toList()) {
+      for (ObjectNode values : line.startsWith(BULLET) ? items(line, row) : List.of(row)) {
+        lines.add(BodyTemplate.fill(line, values, safe));
+      }
+    }
+    return String.join("\n", lines);
+  }
+
+  /** Returns the values of a list's line, once for each element of the arrays that it uses. */
+  private static List<ObjectNode> items(String line, ObjectNode row) {
+    List<String> arrays =
+        BodyTemplate.placeholdersIn(line).stream()
+            .filter(name -> row.path(name).isArray())
+            .toList();
+    int count = arrays.stream().mapToInt(name -> row.get(name).size()).min().orElse(1);
+    List<ObjectNode> items = new ArrayList<>();
+    for (int index = 0; index < Math.min(count, MAX_LIST_ITEMS); index++) {
+      ObjectNode item = row.objectNode().setAll(row);
+      for (String name : arrays) {
+        item.set(name, row.get(name).get(index));
+      }
+      items.add(item);
+    }
+    return items;
   }
 
   private static String truncate(String text, int length) {

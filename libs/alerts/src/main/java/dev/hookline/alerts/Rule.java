@@ -25,7 +25,7 @@ public final class Rule {
   private static final int MAX_FILE_BYTES = 64 * 1024;
   private static final Pattern FIELD = Pattern.compile("\\s*--\\s*([a-z]+):(.*)");
   private static final List<String> KEYS =
-      List.of("rule", "to", "expire", "text", "complete", "org");
+      List.of("rule", "to", "expire", "text", "complete", "org", "backfill", "off");
   private static final List<String> REQUIRED = KEYS.subList(0, 4);
 
   private final Path file;
@@ -44,7 +44,8 @@ public final class Rule {
         String key = field.group(1);
         lineOf.put(key, queryLine);
         require(key, KEYS.contains(key), "is unknown; use " + String.join(", ", KEYS));
-        require(key, header.put(key, field.group(2).strip()) == null, "is set twice; remove one");
+        require(key, key.equals("text") || !header.containsKey(key), "is set twice; remove one");
+        header.merge(key, field.group(2).strip(), (lines, next) -> lines + "\n" + next);
       }
       queryLine++;
     }
@@ -55,10 +56,9 @@ public final class Rule {
           "is missing; write '-- " + key + ": ...' above the SELECT");
     }
     require("rule", name().matches("[a-z0-9-]{1,64}"), "must be 1 to 64 of a-z, 0-9 and -");
-    require(
-        "complete",
-        header.getOrDefault("complete", "false").matches("true|false"),
-        "must be true or false");
+    for (String key : List.of("complete", "backfill")) {
+      require(key, header.getOrDefault(key, "true").matches("true|false"), "must be true or false");
+    }
     require(
         "org",
         org().map(EventIdentity::isOrg).orElse(true),
@@ -127,6 +127,16 @@ public final class Rule {
   /** Whether it alerts on the absence of an event, and so must wait for complete data. */
   public boolean needsCompleteData() {
     return "true".equals(header.get("complete"));
+  }
+
+  /** Whether it also reports the causes from before it was turned on. */
+  public boolean backfills() {
+    return !"false".equals(header.get("backfill"));
+  }
+
+  /** Returns how to turn an optional rule on. The destination of such a rule need not exist. */
+  public Optional<String> offHint() {
+    return Optional.ofNullable(header.get("off"));
   }
 
   /** Returns the whole file, so that ClickHouse counts lines as an editor does. */

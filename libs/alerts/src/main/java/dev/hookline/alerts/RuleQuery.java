@@ -110,6 +110,9 @@ public final class RuleQuery {
     requireType("at", "DateTime", "DateTime", "toDateTime(...) AS at");
     requireType("resolves", "Bool", "Bool|UInt8", "toBool(...) AS resolves");
     requireType("ordinal", "Int", "U?Int", "toUInt32(...) AS ordinal");
+    for (String column : List.of("once_keys", "url_path")) {
+      requireType(column, "Array", "Array", "[...] AS " + column);
+    }
     factory.validate(types.keySet());
     facts = new FactReads(clickhouse);
     readsFacts = facts.readsFacts(rule.sql());

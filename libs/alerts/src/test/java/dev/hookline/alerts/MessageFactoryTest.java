@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.Settings;
+import dev.hookline.outbox.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +67,35 @@ class MessageFactoryTest {
   @Test
   void theRowForProgramsIsUnchanged() throws IOException {
     assertThat(body("json", HOSTILE, URL).at("/data/title").asText()).isEqualTo(HOSTILE);
+  }
+
+  @Test
+  void aListHasOneEscapedLineForEachElementAndAPathHasOneSegment() throws IOException {
+    Path rule =
+        Files.writeString(
+            directory.resolve("rule.sql"),
+            """
+            -- rule: r
+            -- to: team
+            -- expire: 1h
+            -- text: All: {titles}
+            -- text: • {titles} in {subject}
+            -- text: • {none}
+            SELECT {org:String}""");
+    ObjectNode row = JSON.createObjectNode().put("subject", "s").put("cause", "c");
+    row.putArray("titles").add("a\n• @b").add("{subject}");
+    row.putArray("none");
+    row.putArray("url_path").add("@evil.test/a b?c#d").add("1");
+    DestinationConfig destination = Settings.of(DestinationConfig.class, Map.of());
+    Message message =
+        new MessageFactory(
+                Rule.read(rule), destination, BodyTemplate.load("template", "json", directory))
+            .create("acme", row, null);
+
+    assertThat(message.text())
+        .isEqualTo("All: a • @ b, {subject}\n• a • @ b in s\n• {subject} in s");
+    assertThat(message.headers())
+        .containsEntry(Message.URL_PATH, "/%40evil.test%2Fa%20b%3Fc%23d/1");
   }
 
   private JsonNode body(String template, String title, String url) throws IOException {

@@ -8,6 +8,7 @@ import dev.hookline.contract.WebhookRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param headers the headers of a Kafka record
  * @param causedAt null if unknown
  * @param ttl counted from the insert; null for never
+ * @param onceKeys distinct keys; the message is ignored if any earlier message had one of them
  */
 public record Message(
     UUID id,
@@ -37,7 +39,11 @@ public record Message(
     Map<String, String> headers,
     byte[] body,
     @Nullable Instant causedAt,
-    @Nullable Duration ttl) {
+    @Nullable Duration ttl,
+    List<UUID> onceKeys) {
+
+  /** The header with the percent-encoded path that is appended to the destination's URL. */
+  public static final String URL_PATH = "url-path";
 
   /** The destination of the gateway's events. */
   public static final String EVENTS = Topics.WEBHOOK_EVENTS;
@@ -64,6 +70,7 @@ public record Message(
         headers,
         event.body(),
         event.receivedAt(),
-        null);
+        null,
+        List.of());
   }
 }

@@ -3,7 +3,9 @@ package dev.hookline.outbox;
 import static dev.hookline.outbox.OutboxDatabase.column;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
 /** Inserts messages. */
 public record Outbox(OutboxDatabase database) {
@@ -13,6 +15,7 @@ public record Outbox(OutboxDatabase database) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String INSERT =
       """
+      WITH new_keys AS (INSERT INTO outbox_once_keys SELECT unnest(?::uuid[]) ORDER BY 1 ON CONFLICT DO NOTHING RETURNING key)
       INSERT INTO outbox (
           id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, expires_at, due_at)
       SELECT id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, now() + expire,
@@ -20,17 +23,36 @@ public record Outbox(OutboxDatabase database) {
       FROM unnest(?::uuid[], ?::text[], ?::text[], ?::text[], ?::text[], ?::uuid[], ?::boolean[], ?::text[],
           ?::text[], ?::bytea[], ?::timestamptz[], ?::interval[])
           AS given (id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, expire)
+      WHERE (SELECT count(*) FROM new_keys) = ?
       ON CONFLICT (id) DO NOTHING
       """;
 
+  private static final String START_RULE =
+      """
+      INSERT INTO outbox_rule_starts (rule, destination, org) VALUES (?, ?, ?)
+      ON CONFLICT (rule, destination, org) DO UPDATE SET started_at = outbox_rule_starts.started_at
+      RETURNING started_at
+      """;
+
   /**
-   * Commits messages in their order. A message whose id is already in the table is ignored.
+   * Commits messages in their order. A message whose id is already in the table is ignored. So is a
+   * message with a known {@linkplain Message#onceKeys once key}; its other keys become known too.
    *
    * @return how many were new
    */
   public int insert(List<Message> messages) {
+    if (messages.stream().allMatch(message -> message.onceKeys().isEmpty())) {
+      return insert(messages, List.of());
+    }
+    return messages.stream()
+        .mapToInt(message -> insert(List.of(message), message.onceKeys()))
+        .sum();
+  }
+
+  private int insert(List<Message> messages, List<UUID> onceKeys) {
     return database.update(
         INSERT,
+        column(onceKeys, key -> key),
         column(messages, Message::id),
         column(messages, Message::org),
         column(messages, Message::rule),
@@ -42,7 +64,20 @@ public record Outbox(OutboxDatabase database) {
         column(messages, message -> JSON.valueToTree(message.headers())),
         messages.stream().map(Message::body).toArray(byte[][]::new),
         column(messages, Message::causedAt),
-        column(messages, Message::ttl));
+        column(messages, Message::ttl),
+        onceKeys.size());
+  }
+
+  /** Returns the time of the first call with these arguments since {@link #stopRule}. */
+  public Instant startRule(String rule, String destination, String org) {
+    return database
+        .query(START_RULE, row -> row.getTimestamp(1).toInstant(), rule, destination, org)
+        .get(0);
+  }
+
+  /** Forgets when a rule started, because it is off. */
+  public void stopRule(String rule) {
+    database.update("DELETE FROM outbox_rule_starts WHERE rule = ?", rule);
   }
 
   /** Whether events of the gateway still wait for Kafka. */

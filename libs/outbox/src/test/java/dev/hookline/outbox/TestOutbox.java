@@ -29,7 +29,10 @@ public final class TestOutbox implements AutoCloseable {
     database = new OutboxDatabase(OutboxConfig.at(server.endpoint()));
     outbox = new Outbox(database);
     admin = new OutboxAdmin(database);
-    eventually(() -> database.update("TRUNCATE outbox, outbox_disabled_destinations"));
+    eventually(
+        () ->
+            database.update(
+                "TRUNCATE outbox, outbox_disabled_destinations, outbox_rule_starts, outbox_once_keys"));
   }
 
   public static void eventually(ThrowingRunnable assertion) {
@@ -54,7 +57,8 @@ public final class TestOutbox implements AutoCloseable {
         Map.of(),
         name.getBytes(UTF_8),
         Instant.now(),
-        Duration.ofHours(6));
+        Duration.ofHours(6),
+        List.of());
   }
 
   public static WebhookRecord event(String id, byte[] body) {

@@ -1,5 +1,6 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.alerts.FactsChangingException;
 import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleException;
@@ -8,6 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.SettingException;
+import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.worker.PeriodicTask;
@@ -128,13 +130,14 @@ public final class RuleRunner implements PeriodicTask {
         Rule rule = Rule.read(file);
         name = rule.name();
         rule.require("rule", names.add(name), "is also the name in another file; change one");
-        if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
+        DestinationConfig destination = config.destinations().get(rule.destination());
+        boolean isOn = destination != null && destination.isOn();
+        boolean isValidated =
+            queries.containsKey(file) && queries.get(file).rule().sql().equals(rule.sql());
+        if (!isValidated && (isOn || rule.offHint().isEmpty())) {
           queries.put(file, new RuleQuery(rule, config.alerts(), clickhouse));
         }
-        if (!config.destinations().get(rule.destination()).isOn()) {
-          return new RuleStatus(name, "off", "destination " + rule.destination() + " has no URL");
-        }
-        return runForEachOrganisation(file);
+        return isOn ? runForEachOrganisation(file) : stop(rule);
       } catch (RuleException | SettingException e) {
         return new RuleStatus(name, "broken", e.getMessage());
       } catch (ClickHouseException | OutboxException e) {
@@ -144,6 +147,15 @@ public final class RuleRunner implements PeriodicTask {
         LOG.error("rule {} has failed", name, e);
         return new RuleStatus(name, "broken", "internal error; see the worker's log");
       }
+    }
+
+    private RuleStatus stop(Rule rule) {
+      if (!rule.backfills()) {
+        outbox.stopRule(rule.name());
+      }
+      String hint = rule.offHint().map(text -> "; " + text).orElse("");
+      return new RuleStatus(
+          rule.name(), "off", "destination " + rule.destination() + " has no URL" + hint);
     }
 
     /** Returns the status of the last organisation for which the rule is not running, if any. */
@@ -203,7 +215,15 @@ public final class RuleRunner implements PeriodicTask {
       try {
         if (!inputs.equals(last.get(org))) {
           Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
-          query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
+          Instant start =
+              rule.backfills()
+                  ? Instant.MIN
+                  : outbox.startRule(rule.name(), rule.destination(), org);
+          query.read(
+              org,
+              newestCause.minus(rule.expire()),
+              until,
+              batch -> outbox.insert(causedSince(start, batch)));
           last.put(org, inputs);
         }
         return running(rule);
@@ -213,6 +233,12 @@ public final class RuleRunner implements PeriodicTask {
         return new RuleStatus(rule.name(), "broken", e.getMessage());
       }
     }
+  }
+
+  private static List<Message> causedSince(Instant start, List<Message> messages) {
+    return messages.stream()
+        .filter(message -> message.causedAt() == null || !message.causedAt().isBefore(start))
+        .toList();
   }
 
   private static RuleStatus running(Rule rule) {

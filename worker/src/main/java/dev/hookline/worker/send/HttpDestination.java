@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Durations;
 import dev.hookline.outbox.LeasedMessage;
+import dev.hookline.outbox.Message;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
 import dev.hookline.worker.send.SendOutcome.Result;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -47,7 +49,11 @@ public final class HttpDestination implements Destination {
   private static final int MAX_RESPONSE_BYTES = 16 * 1024;
   private static final StandardWebhooksProvider SIGNER = new StandardWebhooksProvider();
 
+  /** An empty segment, "." or "..". A server would resolve it to another resource. */
+  private static final Pattern INVALID_SEGMENT = Pattern.compile("/\\.{0,2}(/|$)");
+
   private final DestinationConfig config;
+  private final String url;
   private final CloseableHttpClient client;
   private final ExecutorService threads;
 
@@ -58,6 +64,7 @@ public final class HttpDestination implements Destination {
 
   HttpDestination(DestinationConfig config, DnsResolver dns) {
     this.config = config;
+    url = config.url().orElseThrow().reveal();
     threads = Executors.newFixedThreadPool(config.concurrency());
     client =
         HttpClients.custom()
@@ -99,16 +106,18 @@ public final class HttpDestination implements Destination {
 
   @Override
   public CompletableFuture<SendOutcome> send(LeasedMessage message) {
-    if (hasUrlPerSubject() && message.subject().matches("\\.{0,2}")) {
+    if ((url.contains("{subject}") && message.subject().matches("\\.{0,2}"))
+        || INVALID_SEGMENT.matcher(pathOf(message)).find()) {
       return CompletableFuture.completedFuture(
-          Result.REJECTED.because("this subject cannot be part of a URL"));
+          Result.REJECTED.because("this subject or url_path cannot be part of a URL"));
     }
     HttpPost request = request(message);
+    boolean hasOwnUrl = url.contains("{subject}") || !pathOf(message).isEmpty();
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
     AtomicReference<SendOutcome> outcomeSoFar =
         new AtomicReference<>(
             Result.UNKNOWN.because("no response within " + Durations.format(config.timeout())));
-    threads.execute(() -> outcome.complete(post(request, outcomeSoFar)));
+    threads.execute(() -> outcome.complete(post(request, hasOwnUrl, outcomeSoFar)));
     return outcome
         .orTimeout(config.timeout().toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(
@@ -120,9 +129,12 @@ public final class HttpDestination implements Destination {
 
   private HttpPost request(LeasedMessage message) {
     String subject = URLEncoder.encode(message.subject(), UTF_8).replace("+", "%20");
-    HttpPost request =
-        new HttpPost(config.url().orElseThrow().reveal().replace("{subject}", subject));
-    config.headers().forEach((name, value) -> request.setHeader(name, value.reveal()));
+    String base = url.replace("{subject}", subject);
+    String path = pathOf(message);
+    HttpPost request = new HttpPost(path.isEmpty() ? base : base.replaceFirst("/$", "") + path);
+    config
+        .headers()
+        .forEach((name, value) -> value.ifPresent(text -> request.setHeader(name, text.reveal())));
     OutgoingWebhook webhook =
         new OutgoingWebhook("", message.id().toString(), "", message.body(), Instant.now());
     request.setHeader("Idempotency-Key", "\"" + message.id() + "\"");
@@ -141,9 +153,10 @@ public final class HttpDestination implements Destination {
   }
 
   /** Sends the request. The status determines the outcome, even if the response body never ends. */
-  private SendOutcome post(HttpPost request, AtomicReference<SendOutcome> outcomeSoFar) {
+  private SendOutcome post(
+      HttpPost request, boolean hasOwnUrl, AtomicReference<SendOutcome> outcomeSoFar) {
     try (ClassicHttpResponse response = client.executeOpen(null, request, null)) {
-      outcomeSoFar.set(outcome(response));
+      outcomeSoFar.set(outcome(response, hasOwnUrl));
       if (response.getEntity() != null
           && response.getEntity().getContent().readNBytes(MAX_RESPONSE_BYTES).length
               == MAX_RESPONSE_BYTES) {
@@ -161,21 +174,23 @@ public final class HttpDestination implements Destination {
     }
   }
 
-  private boolean hasUrlPerSubject() {
-    return config.url().orElseThrow().reveal().contains("{subject}");
+  private static String pathOf(LeasedMessage message) {
+    return message.headers().getOrDefault(Message.URL_PATH, "");
   }
 
-  private SendOutcome outcome(ClassicHttpResponse response) {
+  /** If the message has its own URL, an error about that URL says nothing about other messages. */
+  private static SendOutcome outcome(ClassicHttpResponse response, boolean hasOwnUrl) {
     int status = response.getCode();
+    // GitHub reports its rate limit with 403.
+    boolean hasRetryAfter =
+        (status == 403 || status == 429 || status == 503) && response.containsHeader("Retry-After");
     Result result =
         switch (status) {
           case 400, 409, 413, 422 -> Result.REJECTED;
-          case 403, 404 -> hasUrlPerSubject() ? Result.REJECTED : Result.FAILED;
-          case 410 -> hasUrlPerSubject() ? Result.REJECTED : Result.GONE;
+          case 301, 307, 403, 404 -> hasOwnUrl && !hasRetryAfter ? Result.REJECTED : Result.FAILED;
+          case 410 -> hasOwnUrl ? Result.REJECTED : Result.GONE;
           default -> status / 100 == 2 ? Result.CONFIRMED : Result.FAILED;
         };
-    boolean hasRetryAfter =
-        (status == 429 || status == 503) && response.containsHeader("Retry-After");
     return new SendOutcome(
         result,
         "HTTP " + status,

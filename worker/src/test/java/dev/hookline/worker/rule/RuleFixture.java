@@ -1,17 +1,26 @@
 package dev.hookline.worker.rule;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.alerts.AlertConfig;
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Settings;
+import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.simulator.receiver.Receiver;
+import dev.hookline.simulator.receiver.Receiver.Received;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.worker.WorkerConfig;
 import dev.hookline.worker.rule.RuleRunner.RuleStatus;
+import dev.hookline.worker.send.HttpDestination;
+import dev.hookline.worker.send.MessageSender;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +30,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +73,9 @@ abstract class RuleFixture {
   final User ada = acme.user("ada");
   final SimulatedRepository shop = acme.repository("shop");
 
+  @AutoClose final Receiver receiver = new Receiver();
+
+  private int catalogVersion;
   String clickHouseUrl = STACK.clickHouse().httpUrl();
 
   RuleFixture() throws IOException {}
@@ -120,6 +133,74 @@ abstract class RuleFixture {
             directory.toString(),
             "destinations",
             Map.of("team", destination, "archive", destination)));
+  }
+
+  /** Returns the settings with the shipped destinations, which read these variables. */
+  WorkerConfig shippedConfig(Map<String, String> variables) {
+    WorkerConfig base = config("slack");
+    return new WorkerConfig(
+        base.listen(),
+        base.allowedHosts(),
+        base.outbox(),
+        base.kafka(),
+        base.clickhouse(),
+        base.backup(),
+        base.erasure(),
+        base.flink(),
+        base.rules(),
+        base.rulesInterval(),
+        base.payloadRetention(),
+        AlertConfig.load(ROOT.resolve("conf/worker.yaml"), variables).destinations(),
+        base.audit(),
+        base.reconcile(),
+        base.connections(),
+        base.imports());
+  }
+
+  /** Runs the rules, sends their messages, and returns the requests that are new. */
+  List<Received> deliver(Map<String, String> variables) throws InterruptedException {
+    int known = receiver.requests().size();
+    WorkerConfig config = shippedConfig(variables);
+    try (RuleRunner runner = new RuleRunner(config, table.outbox)) {
+      runner.runOnce();
+      assertThat(runner.statuses()).allMatch(status -> status.state().matches("running|off"));
+    }
+    for (String name : new TreeSet<>(table.rows("destination"))) {
+      DestinationConfig settings = config.destinations().get(name);
+      DestinationQueue queue = new DestinationQueue(table.database, name);
+      try (MessageSender sender =
+          new MessageSender(
+              queue, settings, new HttpDestination(settings), (message, outcome) -> {})) {
+        TestOutbox.eventually(
+            () -> {
+              sender.runOnce();
+              assertThat(table.rows("destination, state"))
+                  .doesNotContain(name + " pending", name + " sending");
+            });
+      }
+    }
+    return receiver.requests().stream().skip(known).toList();
+  }
+
+  /** Runs the rules, and pretends that they have been on for 8 days. */
+  void turnOnLongAgo(Map<String, String> variables) throws InterruptedException {
+    assertThat(deliver(variables)).isEmpty();
+    table.database.update("UPDATE outbox_rule_starts SET started_at = now() - interval '8 days'");
+  }
+
+  /** Applies a catalog. The JSON may have single quotes. */
+  void catalog(String json) {
+    views.run(
+        "INSERT INTO catalogs (org, document, version) SELECT '%s', '%s', %d"
+            .formatted(org, json.replace('\'', '"'), ++catalogVersion));
+    views.updateFacts();
+  }
+
+  /** Stores the new webhooks, and updates the facts. */
+  void receive() {
+    views.insert(org, webhooks);
+    webhooks.clear();
+    views.updateFacts();
   }
 
   /** Runs the rules as a new worker does. */

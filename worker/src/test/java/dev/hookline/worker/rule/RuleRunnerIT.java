@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RuleRunnerIT extends RuleFixture {
+class RuleRunnerIT extends CommentChecks {
 
   RuleRunnerIT() throws IOException {}
 

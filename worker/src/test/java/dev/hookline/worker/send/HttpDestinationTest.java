@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.LeasedMessage;
+import dev.hookline.outbox.Message;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.worker.send.SendOutcome.Result;
 import java.io.IOException;
@@ -83,6 +84,7 @@ class HttpDestinationTest {
     "204, CONFIRMED, 0",
     "307, FAILED, 0",
     "400, REJECTED, 0",
+    "403, FAILED, 90",
     "404, FAILED, 0",
     "409, REJECTED, 0",
     "410, GONE, 0",
@@ -100,6 +102,25 @@ class HttpDestinationTest {
     assertThat(send(receiver.url(), Map.of()))
         .isEqualTo(new SendOutcome(result, "HTTP " + status, Duration.ofSeconds(seconds)));
     assertThat(receiver.requests()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/repos/../user", "/repos/./a", "//evil.test", "/repos/"})
+  void aPathThatCouldReachAnotherResourceIsNotSent(String path) {
+    LeasedMessage message =
+        new LeasedMessage(
+            MESSAGE.id(),
+            MESSAGE.id(),
+            "a",
+            Map.of(Message.URL_PATH, path),
+            MESSAGE.body(),
+            Instant.EPOCH,
+            0,
+            false);
+    try (HttpDestination destination = new HttpDestination(config(receiver.url(), Map.of()))) {
+      assertThat(destination.send(message).join().result()).isEqualTo(Result.REJECTED);
+    }
+    assertThat(receiver.requests()).isEmpty();
   }
 
   @Test

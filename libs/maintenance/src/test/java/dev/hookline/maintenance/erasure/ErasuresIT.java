@@ -290,7 +290,8 @@ class ErasuresIT {
                     Map.of("to", "b@mit.example"),
                     body,
                     null,
-                    null)));
+                    null,
+                    List.of())));
   }
 
   private static List<Term> find(String login) {

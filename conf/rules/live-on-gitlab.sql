@@ -1,0 +1,13 @@
+-- rule: live-on-gitlab
+-- to: gitlab-comments
+-- off: set HOOKLINE_GITLAB_COMMENTS_URL and HOOKLINE_GITLAB_COMMENTS_AUTH (docs/read/digest-and-comments.md#comments)
+-- expire: 1d
+-- backfill: false
+-- text: Live in {services} since {since}. {change_url}
+SELECT
+    subject, cause, once_keys, at, services, since,
+    -- A ticket can have several changes. GitLab shows a change's URL as its number.
+    multiIf(NOT is_ticket, '', url = '', change, url) AS change_url,
+    ['projects', toString(target_repo_id), if(is_ticket, 'issues', 'merge_requests'), target_number, 'notes'] AS url_path
+FROM internal_live_comments(org = {org:String}, tz = {timezone:String})
+WHERE provider = 'gitlab'
