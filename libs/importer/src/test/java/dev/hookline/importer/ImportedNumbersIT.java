@@ -143,7 +143,9 @@ class ImportedNumbersIT {
     assertThat(tables.lines("SELECT DISTINCT org FROM " + view)).hasSize(3);
     assertThat(
             tables.lines(
-                "SELECT arraySort(groupArray(org)) AS orgs, toString(tuple(* EXCEPT org)) AS row FROM "
+                // An import does not know the requested reviewers.
+                "SELECT arraySort(groupArray(org)) AS orgs,"
+                    + " toString(tuple(* EXCEPT '^(org|knows_requests|requested_reviewer_logins)$')) AS row FROM "
                     + view
                     + " GROUP BY row HAVING orgs <> ['hooked', 'imported', 'mixed'] ORDER BY row LIMIT 6"))
         .isEmpty();

@@ -124,6 +124,28 @@ class PanelsIT {
   }
 
   @Test
+  void theTeamsAndNoTeamAddUpToTheOrganisation() {
+    List<String> teams =
+        rows("teams", filter("acme")).stream().map(row -> row.get("team").text()).toList();
+
+    assertThat(teams).contains("shop").endsWith("no team");
+    for (String count : List.of("deployments", "changes")) {
+      assertThat(teams.stream().mapToLong(team -> doraCount(count, team)).sum())
+          .as(count)
+          .isPositive()
+          .isEqualTo(doraCount(count, ""));
+    }
+  }
+
+  private static long doraCount(String column, String team) {
+    String sql =
+        """
+        SELECT %s FROM v_dora(org = 'acme', repo_id = 0, team = '%s', period = '', tz = 'UTC',
+            `from` = '2025-01-01 00:00:00', `to` = '2027-01-01 00:00:00')""";
+    return Long.parseLong(client.text(sql.formatted(column, team), "TSV").strip());
+  }
+
+  @Test
   void amongHundredsOfServicesOnlyTheTestedOnesHaveAVerdict() {
     PanelFilter filter = filter("large");
     List<Map<String, Cell>> rows = rows("services", filter);
