@@ -18,7 +18,7 @@ export function element(tag, attributes = {}, ...children) {
 /** Shows the first rows of a long table or list, and a button for the others. style.css repeats shownRows. */
 export function folded(list, { shownRows = 10, maxUnfoldedRows = 14 } = {}) {
   const count = list.querySelectorAll("tbody tr, li").length;
-  if (count <= maxUnfoldedRows || list.matches(".tall")) return list;
+  if (count <= maxUnfoldedRows) return list;
   const more = `Show ${count - shownRows} more`;
   const button = element(
     "button",

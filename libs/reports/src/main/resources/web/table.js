@@ -49,7 +49,10 @@ export function tableView(table, title, content = () => null) {
     headers.forEach(
       (header, n) => (header.ariaSort = shown[n] === order?.column ? order.direction : null),
     );
-    body.replaceChildren(...sortedRows(table, order).map((row) => rowViews.get(row)));
+    const views = sortedRows(table, order).map((row) => rowViews.get(row));
+    // Rows with a finding come first, so that folding does not hide them.
+    const isMarked = (rowView) => rowView.querySelector("[data-mark]") !== null;
+    body.replaceChildren(...(order ? views : views.sort((a, b) => isMarked(b) - isMarked(a))));
   }
 
   const rowViews = new Map(

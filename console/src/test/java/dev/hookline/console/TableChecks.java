@@ -53,7 +53,7 @@ abstract class TableChecks {
   }
 
   @Test
-  void aLongTableScrollsInsideItsCard() {
+  void aLongTableIsFolded() {
     show("[['name']]", "Array.from({ length: 300 }, (_, i) => ['row ' + i])");
 
     assertThat(browser.texts("#panel-test td")).hasSize(300);
@@ -103,7 +103,7 @@ abstract class TableChecks {
           .flatMap(([m, unit]) => [[m, unit], [m + "_counts"], [m + "_before", unit], [m + "_verdict"], [m + "_trend"]])]
         """,
         """
-        ["worse", "better", "no shift", "too little data", ""].map(verdict =>
+        ["no shift", "worse", "better", "too little data", ""].map(verdict =>
           ["s", "service:s", ...[1, 2, 3].flatMap(() => [0.5, "of 12", 0.01, verdict, [[1, null, 2], ""]])])
         """);
 
@@ -114,6 +114,8 @@ abstract class TableChecks {
             browser.strings(
                 "[...document.querySelectorAll('a[data-mark]')].map(a => a.text + a.dataset.sign)"))
         .containsExactly("Worse-1", "Worse1", "Worse1", "Better1", "Better-1", "Better-1");
+    assertThat(browser.texts("#panel-test td:last-child .verdict"))
+        .containsExactly("Worse", "Better", "No shift", "Too little data");
     assertThat(browser.texts("span.verdict:not([data-mark], [data-sign])")).hasSize(6);
     assertThat(download().lines())
         .contains("\"s\"" + ",0.5,\"of 12\",0.01,\"worse\"".repeat(3))

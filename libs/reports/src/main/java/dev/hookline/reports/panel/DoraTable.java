@@ -86,7 +86,7 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
         EXPLANATION.unit(),
         current,
         measureFirstReview(group.previous),
-        current.describe(EXPLANATION.unit(), "pull request"),
+        current.describe(EXPLANATION.unit(), "review"),
         "",
         trend(group, FIRST_REVIEW));
   }
