@@ -1,14 +1,14 @@
 -- title: Average lead time
 -- unit: seconds
 -- total: mean
--- about: The lead time of changes, or one of its parts: coding, waiting for review (pickup), review or deploy.
+-- about: The lead time of changes, or one of its parts: coding, the wait for the first review, review or deploy. All are calendar time.
 SELECT
     at,
     name AS object,
     title,
     toFloat64(multiIf(
         {series:String} = 'coding', coding_seconds,
-        {series:String} IN ('pickup', 'waiting for review'), pickup_seconds,
+        {series:String} IN ('pickup', 'wait for the first review'), pickup_seconds,
         {series:String} = 'review', review_seconds,
         {series:String} = 'deploy', deploy_seconds,
         lead_seconds)) AS value,

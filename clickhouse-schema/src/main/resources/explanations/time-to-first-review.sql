@@ -1,12 +1,14 @@
--- title: Time to first review
--- unit: seconds
+-- title: Wait for the first review
+-- unit: working-seconds
 -- total: median
--- about: From the moment a pull request is ready for review to the first review or comment by another human.
+-- value: working time
+-- about: From the moment a pull request is ready for review to the first review or comment by another human. Working time counts only the catalog's working_hours; by default, all but weekends.
 SELECT
     assumeNotNull(coalesce(first_review_at, merged_at, closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,
     title,
-    toFloat64(if(first_review_at IS NULL, NULL, pickup_seconds)) AS value,
+    toFloat64(if(first_review_at IS NULL, NULL, pickup_working_seconds)) AS value,
+    if(first_review_at IS NULL, NULL, pickup_seconds) AS calendar_seconds,
     first_review_at IS NOT NULL AND author_kind <> 'bot' AS counted,
     multiIf(
         counted, '',

@@ -1,12 +1,14 @@
 -- title: Time to merge
--- unit: seconds
+-- unit: working-seconds
 -- total: median
--- about: From the moment a pull request is ready for review to its merge.
+-- value: working time
+-- about: From the moment a pull request is ready for review to its merge. Working time counts only the catalog's working_hours; by default, all but weekends.
 SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,
     title,
-    toFloat64(pickup_seconds + review_seconds) AS value,
+    toFloat64(pickup_working_seconds + review_working_seconds) AS value,
+    pickup_seconds + review_seconds AS calendar_seconds,
     merged_at IS NOT NULL AND author_kind <> 'bot' AS counted,
     multiIf(
         counted, '',

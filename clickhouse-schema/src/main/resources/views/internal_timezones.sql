@@ -1,4 +1,4 @@
--- The time zone of each organisation that has a catalog. It tells when weekends are. Without a row, it is UTC.
+-- The time zone of each organisation that has a catalog. Rules can ask for it. Without a row, it is UTC.
 CREATE VIEW ${database}.internal_timezones
 (
     org      LowCardinality(String) COMMENT 'organisation',

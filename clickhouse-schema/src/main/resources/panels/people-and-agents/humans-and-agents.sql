@@ -12,18 +12,18 @@ SELECT
     concat('pull requests: ', toString(countIf(NOT is_change))) AS changes_counts,
     quantileExactInclusive(0.5)(lines) AS changed_lines,
     concat('median of ', toString(count(lines))) AS changed_lines_counts,
-    quantileExactInclusive(0.5)(pickup) AS time_to_first_review_seconds,
-    concat('median of ', toString(count(pickup))) AS time_to_first_review_seconds_counts,
-    quantileExactInclusive(0.5)(until_merge) AS time_to_merge_seconds,
-    concat('median of ', toString(count(until_merge))) AS time_to_merge_seconds_counts,
+    quantileExactInclusive(0.5)(pickup) AS wait_for_the_first_review_working_seconds,
+    concat('median of ', toString(count(pickup))) AS wait_for_the_first_review_working_seconds_counts,
+    quantileExactInclusive(0.5)(until_merge) AS time_to_merge_working_seconds,
+    concat('median of ', toString(count(until_merge))) AS time_to_merge_working_seconds_counts,
     if(knows_failures AND is_comparable, failures / deployed, NULL) AS in_a_failed_deployment_share,
     if(knows_failures, concat(toString(failures), ' of ', toString(deployed), if(is_comparable, ' deployed', ': too few failures to compare')),
         'no source of failures') AS in_a_failed_deployment_share_counts
 FROM
 (
     SELECT multiIf(author_kind = 'agent', 3, author_kind = 'bot', 4, assistant IS NULL, 1, 2) AS author_order,
-        false AS is_change, additions + deletions AS lines, if(first_review_at IS NULL, NULL, pickup_seconds) AS pickup,
-        pickup_seconds + review_seconds AS until_merge, false AS is_deployed, false AS failed
+        false AS is_change, additions + deletions AS lines, if(first_review_at IS NULL, NULL, pickup_working_seconds) AS pickup,
+        pickup_working_seconds + review_working_seconds AS until_merge, false AS is_deployed, false AS failed
     FROM v_pull_requests
     WHERE org = {org:String} AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}

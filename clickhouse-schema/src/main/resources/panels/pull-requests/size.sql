@@ -6,8 +6,8 @@
 SELECT
     ['up to 10', '11 to 100', '101 to 500', '501 to 1000', 'over 1000', 'unknown'][size] AS changed_lines,
     count() AS pull_requests,
-    quantileExactInclusiveIf(0.5)(pickup_seconds, first_review_at IS NOT NULL) AS time_to_first_review_seconds,
-    quantileExactInclusive(0.5)(pickup_seconds + review_seconds) AS time_to_merge_seconds,
+    quantileExactInclusiveIf(0.5)(pickup_working_seconds, first_review_at IS NOT NULL) AS wait_for_the_first_review_working_seconds,
+    quantileExactInclusive(0.5)(pickup_working_seconds + review_working_seconds) AS time_to_merge_working_seconds,
     countIf(first_review_at IS NULL AND reviews = 0) / pull_requests AS without_review_share
 FROM
 (

@@ -201,7 +201,8 @@ function lineSeries(common, symbol, running) {
 
 function options(panel, table, timeUnit) {
   const { columns, rows } = table;
-  const [divisor, unit] = { SECONDS: timeUnit, SHARE: [0.01, " %"] }[columns[1].unit] ?? [1, ""];
+  const scales = { SECONDS: timeUnit, WORKING_SECONDS: [3600, " h"], SHARE: [0.01, " %"] };
+  const [divisor, unit] = scales[columns[1].unit] ?? [1, ""];
   const isRunning = (row) =>
     table.running && columns[0].name === "period_start" && row === rows.length - 1;
   const running = isRunning(rows.length - 1);
@@ -255,7 +256,7 @@ function options(panel, table, timeUnit) {
       nameGap: 10,
       splitNumber: 4,
       splitLine: line,
-      minInterval: { SHARE: 0, SECONDS: 0.5 }[columns[1].unit] ?? 1,
+      minInterval: { SHARE: 0, SECONDS: 0.5, WORKING_SECONDS: 0.5 }[columns[1].unit] ?? 1,
       axisLabel: { ...text, formatter: `{value}${unit}` },
     },
     series: series(panel, table, divisor, running),

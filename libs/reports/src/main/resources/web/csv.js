@@ -1,7 +1,7 @@
 // Downloads a ResultTable of the API as CSV (RFC 4180) that is safe to open in a spreadsheet.
 import { capitalized, element } from "./dom.js";
 
-const UNITS = { SECONDS: "seconds", SHARE: "share of 1" };
+const UNITS = { SECONDS: "seconds", WORKING_SECONDS: "working seconds", SHARE: "share of 1" };
 const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d+)?Z?$/;
 /** Where a formula could start. A spreadsheet with another separator also starts a cell after a semicolon, tab or line break. */
 const FORMULA = /^(?=[\t\r\n])|(?<=^|[;\t\r\n])(?=[\s\p{C}"]*[=+\-@＝＋－＠﹦﹢﹣﹫])/gu;

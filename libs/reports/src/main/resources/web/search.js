@@ -71,8 +71,12 @@ function changeItems(changes, tags) {
   }));
 }
 
-function waitText({ seconds, ongoing, label }) {
-  return { value: duration(seconds) + (ongoing ? " so far" : ""), label: `longest wait, ${label}` };
+function waitText({ seconds, working_time: working, ongoing, label }) {
+  const note = working && ` (${working})`;
+  return {
+    value: duration(seconds) + (ongoing ? " so far" : ""),
+    label: `longest wait, ${label}${note}`,
+  };
 }
 
 function issueItem({ key, title, status, created_at }) {

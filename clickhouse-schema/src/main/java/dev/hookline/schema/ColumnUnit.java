@@ -9,6 +9,9 @@ public enum ColumnUnit {
   /** A duration in seconds. */
   SECONDS,
 
+  /** The seconds of a duration that lie within the working hours. */
+  WORKING_SECONDS,
+
   /** A share of a whole, from 0 to 1. */
   SHARE;
 
@@ -19,7 +22,7 @@ public enum ColumnUnit {
    */
   public static ColumnUnit ofColumn(String column) {
     if (column.endsWith("_seconds")) {
-      return SECONDS;
+      return column.endsWith("_working_seconds") ? WORKING_SECONDS : SECONDS;
     }
     return column.endsWith("_share") ? SHARE : NUMBER;
   }

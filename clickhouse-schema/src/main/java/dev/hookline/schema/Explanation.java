@@ -11,8 +11,9 @@ import java.util.Set;
  *
  * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link, url
  * and entity_id (as in v_events). The optional column is_guess marks a change whose deployment is a
- * guess. Its parameters are those of a {@link Panel}, without period and tz. The optional parameter
- * series selects a column or bar of the panel, such as merged. It may be empty.
+ * guess. An explanation in working time also has calendar_seconds. Its parameters are those of a
+ * {@link Panel}, without period and tz. The optional parameter series selects a column or bar of
+ * the panel, such as merged. It may be empty.
  *
  * @param metric the name used in the file name, such as {@code lead-time}
  * @param title display name
@@ -67,7 +68,8 @@ public record Explanation(
 
   /**
    * Selects one row: total (NULL if nothing counts), the percentiles p80 and p90, counted_rows, and
-   * reasons: a map from each exclusion reason to its number of candidates.
+   * reasons: a map from each exclusion reason to its number of candidates. For working time, it
+   * also has calendar_median.
    */
   public String totalSql() {
     return """
@@ -75,9 +77,11 @@ public record Explanation(
             quantileExactInclusiveIf(0.8)(value, counted) AS p80,
             quantileExactInclusiveIf(0.9)(value, counted) AS p90,
             countIf(counted) AS counted_rows,
-            sumMap(map(why_not, toUInt64(NOT counted))) AS reasons
+            sumMap(map(why_not, toUInt64(NOT counted))) AS reasons,
+            quantileExactInclusiveIf(0.5)(%s, counted) AS calendar_median
         FROM (%s)"""
-        .formatted(total.sql, sql);
+        .formatted(
+            total.sql, unit == ColumnUnit.WORKING_SECONDS ? "calendar_seconds" : "NULL", sql);
   }
 
   /**

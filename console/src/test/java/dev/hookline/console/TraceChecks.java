@@ -79,7 +79,7 @@ abstract class TraceChecks {
     browser.awaitText(".ticket", "1 of its 2 changes is fully live, and 1 partly.");
     assertThat(browser.texts(".ticket li .tag")).containsExactly("Partly live", "Live");
     assertThat(browser.texts(".ticket .wait").get(1))
-        .isEqualTo("6 d longest wait, for the first review");
+        .isEqualTo("6 d longest wait, for the first review (96 working h)");
     console.assertAccessible();
     follow(".ticket h2 a", "SHOP-1");
     console.assertAccessibleInBothThemes();

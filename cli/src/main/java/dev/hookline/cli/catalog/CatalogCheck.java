@@ -61,25 +61,29 @@ public final class CatalogCheck {
                   members.stream().filter(member -> !catalog.people().containsKey(member)).toList();
               checker.checkNames("teams." + name, accountMembers, accounts);
             });
-    checker.checkTeamsOfServices(catalog, teams);
+    checker.checkTeamNames(catalog, teams);
     return checker.warnings;
   }
 
   /** Case matters: Payments and payments would be two teams. */
-  private void checkTeamsOfServices(Catalog catalog, Set<String> teamsWithMembers) {
+  private void checkTeamNames(Catalog catalog, Set<String> teamsWithMembers) {
     Set<String> known = new TreeSet<>(teamsWithMembers);
     known.addAll(catalog.teams().keySet());
     for (Catalog.Service service : catalog.services()) {
-      if (!service.team().isEmpty() && !known.contains(service.team())) {
-        warnings.add(
-            "services.%s.team: no member of '%s' is known; %slist its members under teams"
-                .formatted(
-                    service.name(),
-                    service.team(),
-                    NearestName.of(service.team(), known)
-                        .map(nearest -> "write " + nearest + ", or ")
-                        .orElse("")));
-      }
+      checkTeamName("services." + service.name() + ".team", service.team(), known);
+    }
+    for (String team : new TreeSet<>(catalog.workingHours().teams().keySet())) {
+      checkTeamName("working_hours.teams", team, known);
+    }
+  }
+
+  private void checkTeamName(String path, String team, Set<String> known) {
+    if (!team.isEmpty() && !known.contains(team)) {
+      String nearest =
+          NearestName.of(team, known).map(name -> "write " + name + ", or ").orElse("");
+      warnings.add(
+          "%s: no member of '%s' is known; %slist its members under teams"
+              .formatted(path, team, nearest));
     }
   }
 

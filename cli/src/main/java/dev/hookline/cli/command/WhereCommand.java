@@ -106,10 +106,11 @@ public final class WhereCommand implements Callable<Integer> {
     LongestWait wait = change.longestWait();
     return wait == null
         ? line
-        : "%s Longest wait: %s %s%s."
+        : "%s Longest wait: %s%s %s%s."
             .formatted(
                 line,
                 Numbers.duration((double) wait.seconds()),
+                wait.workingTime().isEmpty() ? "" : " (" + wait.workingTime() + ")",
                 wait.label(),
                 wait.ongoing() ? ", so far" : "");
   }

@@ -38,6 +38,17 @@ public final class Numbers {
     return twoUnits(hours / 24, "d", hours % 24, "h");
   }
 
+  /**
+   * Formats working time, such as {@code 27 working min} or {@code 42 working h}. It has no days,
+   * because the length of a working day differs between teams.
+   */
+  public static String workingDuration(double seconds) {
+    long minutes = Math.round(seconds / MINUTE);
+    return minutes < 60
+        ? minutes + " working min"
+        : decimal(seconds / HOUR, seconds < 10 * HOUR) + " working h";
+  }
+
   private static String twoUnits(long large, String unit, long small, String smallUnit) {
     return large + " " + unit + (small == 0 ? "" : " " + small + " " + smallUnit);
   }

@@ -52,7 +52,7 @@ enum Measure {
 
   String format(double value) {
     if (this == FIRST_REVIEW) {
-      return Numbers.duration(value);
+      return Numbers.workingDuration(value);
     }
     return switch (unit) {
       case SECONDS -> Numbers.duration(value);

@@ -30,7 +30,7 @@ FROM
         [('DEPLOYMENTS', 1), ('FAILED', if(ifNull(deployed_at >= first_incident, true), toInt64(failed), NULL))]
     FROM v_deployments WHERE org = {org:String} AND counted AND deployed_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
-    SELECT assumeNotNull(first_review_at), services, teams, true, [('FIRST_REVIEW', pickup_seconds)]
+    SELECT assumeNotNull(first_review_at), services, teams, true, [('FIRST_REVIEW', pickup_working_seconds)]
     FROM v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND first_review_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT assumeNotNull(merged_at), services, teams, true, [('SIZE', toInt64(additions + deletions))]

@@ -209,7 +209,7 @@ class PanelsOfHistoryIT {
     Map<String, String> year = with(ALL, "period", "year");
     Map.of(
             "lead-time-parts",
-            List.of("coding", "waiting for review", "review", "deploy"),
+            List.of("coding", "wait for the first review", "review", "deploy"),
             "pull-requests",
             List.of("opened", "merged", "closed unmerged"),
             "deployments",

@@ -79,6 +79,7 @@ public record Cell(JsonNode value, String text) {
   public static String number(double value, ColumnUnit unit) {
     return switch (unit) {
       case SECONDS -> Numbers.duration(value);
+      case WORKING_SECONDS -> Numbers.workingDuration(value);
       case SHARE -> Numbers.decimal(value * 100, Math.abs(value) < 0.1) + " %";
       case NUMBER -> Numbers.count(value);
     };

@@ -82,9 +82,14 @@ public record ExplanationResult(
           explanation.unit() == ColumnUnit.SHARE ? Numbers.count(total * counted) : "the average";
     }
     String value = Cell.number(total, explanation.unit());
+    JsonNode calendar = row.path("calendar_median");
+    String inCalendarTime =
+        calendar.isNumber()
+            ? "; the median in calendar time is " + Numbers.duration(calendar.asDouble())
+            : "";
     return explanation.total() == Explanation.Total.SUM
         ? value
-        : "%s, %s of %s".formatted(value, basis, Numbers.count((double) counted));
+        : "%s, %s of %s%s".formatted(value, basis, Numbers.count((double) counted), inCalendarTime);
   }
 
   private static String countedText(JsonNode row) {
@@ -100,35 +105,45 @@ public record ExplanationResult(
 
   private static ResultTable table(Explanation explanation, JsonNode candidates, ZoneId zone) {
     ColumnUnit unit = explanation.unit();
+    boolean isWorkingTime = unit == ColumnUnit.WORKING_SECONDS;
     List<List<Cell>> rows = new ArrayList<>();
     for (JsonNode row : candidates) {
       JsonNode value = row.get("value");
       JsonNode counted = row.get("counted");
       String yesOrNo = value.asInt() == 1 ? "yes" : "no";
-      rows.add(
-          List.of(
-              Cell.of(row.get("object"), unit),
-              unit == ColumnUnit.SHARE ? new Cell(value, yesOrNo) : Cell.of(value, unit),
-              new Cell(counted, countedText(row)),
-              Cell.of(row.get("title"), unit),
-              Cell.of(row.get("at"), "DateTime64", null, zone),
-              Cell.of(row.get("link"), unit),
-              Cell.of(row.get("url"), unit),
-              Cell.of(row.get("entity_id"), unit)));
+      List<Cell> cells =
+          new ArrayList<>(
+              List.of(
+                  Cell.of(row.get("object"), unit),
+                  unit == ColumnUnit.SHARE ? new Cell(value, yesOrNo) : Cell.of(value, unit),
+                  new Cell(counted, countedText(row)),
+                  Cell.of(row.get("title"), unit),
+                  Cell.of(row.get("at"), "DateTime64", null, zone),
+                  Cell.of(row.get("link"), unit),
+                  Cell.of(row.get("url"), unit),
+                  Cell.of(row.get("entity_id"), unit)));
+      if (isWorkingTime) {
+        cells.add(2, Cell.of(row.get("calendar_seconds"), ColumnUnit.SECONDS));
+      }
+      rows.add(cells);
     }
-    return new ResultTable(
-        List.of(
-            Column.text("object"),
-            new Column(
-                "value",
-                explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "number"),
-                unit),
-            Column.text("counted"),
-            Column.text("title"),
-            Column.text("at"),
-            Column.text("link"),
-            Column.text("url"),
-            Column.text("entity_id")),
-        rows);
+    List<Column> columns =
+        new ArrayList<>(
+            List.of(
+                Column.text("object"),
+                new Column(
+                    "value",
+                    explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "number"),
+                    unit),
+                Column.text("counted"),
+                Column.text("title"),
+                Column.text("at"),
+                Column.text("link"),
+                Column.text("url"),
+                Column.text("entity_id")));
+    if (isWorkingTime) {
+      columns.add(2, new Column("calendar_seconds", "calendar time", ColumnUnit.SECONDS));
+    }
+    return new ResultTable(columns, rows);
   }
 }

@@ -20,7 +20,8 @@ import java.util.Map;
  *
  * <p>Each other column is a tuple: title, explanation, words, value. For a count, the words stand
  * below the value. A median or a share has the number of its objects as a fifth element, and the
- * words are their noun. The column's name gives the unit.
+ * words are their noun. A median in working time has the median in calendar time as a sixth. The
+ * column's name gives the unit.
  */
 final class Headlines {
   private static final int TITLE = 0;
@@ -28,6 +29,7 @@ final class Headlines {
   private static final int WORDS = 2;
   private static final int VALUE = 3;
   private static final int OBJECTS = 4;
+  private static final int CALENDAR_TIME = 5;
 
   /** ClickHouse's default for period_start, in the rows that are grouped only by age. */
   private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
@@ -82,6 +84,10 @@ final class Headlines {
             .map(period -> measure(column, new Group(0, period.toString())).cell().value())
             .toList();
     String counts = current.describe(unit, definition.get(WORDS).asText());
+    if (unit == ColumnUnit.WORKING_SECONDS && current.objects() > 0) {
+      JsonNode calendar = rows.get(new Group(0, ALL_PERIODS)).get(column).get(CALENDAR_TIME);
+      counts += "; " + Cell.of(calendar, ColumnUnit.SECONDS).text() + " in calendar time";
+    }
     return new Headline(metric, unit, current, previous, counts, "", trend);
   }
 

@@ -94,9 +94,9 @@ public record ResultTable(
       return "based on";
     }
     if (name.equals("pickup_seconds")) {
-      return "waiting for review";
+      return "wait for the first review";
     }
-    return name.replaceFirst("_(seconds|share)$", "")
+    return name.replaceFirst("_(working_seconds|seconds|share)$", "")
         .replaceFirst("^p90$", "90th percentile")
         .replace('_', ' ');
   }

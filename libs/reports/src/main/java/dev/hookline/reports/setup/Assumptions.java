@@ -45,7 +45,8 @@ public record Assumptions(
             AsyncQuery.start(new IncidentServiceWords(source, deployed)::read),
             AsyncQuery.start(new IssueWords(source)::readTypes),
             AsyncQuery.start(new IssueWords(source)::readResolutions),
-            AsyncQuery.start(new ReviewerWords(source, people)::read));
+            AsyncQuery.start(new ReviewerWords(source, people)::read),
+            AsyncQuery.start(new ActiveHours(source)::read));
     return new Assumptions(
         filter.toString(),
         !applied.json().isEmpty(),

@@ -46,7 +46,8 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
     if (longest.seconds() == 0) {
       return "";
     }
-    String duration = Numbers.duration((double) longest.seconds());
+    String working = longest.workingTime().isEmpty() ? "" : " (" + longest.workingTime() + ")";
+    String duration = Numbers.duration((double) longest.seconds()) + working;
     return longest.to() == null
         ? "; it has waited longest %s, %s so far".formatted(longest.phrase(), duration)
         : "; it waited longest %s, %s".formatted(longest.phrase(), duration);

@@ -7,7 +7,7 @@ import java.util.Locale;
 /** How far a change has come on its way to production. */
 public enum ChangeState {
   DRAFT("Draft", ""),
-  WAITING_FOR_REVIEW("Waiting for review", ""),
+  WAITING_FOR_REVIEW("Not reviewed yet", ""),
   IN_REVIEW("In review", ""),
   APPROVED("Approved", ""),
   CLOSED("Closed", ""),

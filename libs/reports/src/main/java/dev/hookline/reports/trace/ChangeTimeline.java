@@ -53,6 +53,9 @@ final class ChangeTimeline {
                     > longest.seconds())) {
       timeline.addNote("The ticket's time is longer still, but the lead time starts with coding.");
     }
+    if (waits.stream().anyMatch(wait -> wait.seconds() > longest.seconds())) {
+      timeline.addNote("The bars show calendar time. The longest wait has the most working time.");
+    }
     addWarnings(waits);
     return timeline.draw();
   }
@@ -110,9 +113,11 @@ final class ChangeTimeline {
   private void addWait(Wait wait, Wait longest) {
     timeline.focusOn(wait.from());
     timeline.focusOn(wait.to());
+    Label label = wait.label();
+    String working = wait.workingTime().isEmpty() ? "" : " · " + wait.workingTime();
     timeline.addLane(
         wait.kind(),
-        wait.label(),
+        new Label(label.text(), label.detail() + working, label.link()),
         Numbers.duration((double) wait.seconds()) + (wait.to() == null ? " so far" : ""),
         wait.equals(longest) && wait.seconds() > 0,
         List.of(timeline.period(wait.from(), wait.to())));

@@ -1,5 +1,7 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.clients.Numbers;
+import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
@@ -19,9 +21,21 @@ final class ChangeWaits {
    * @param phrase completes "it waited longest"
    * @param to null while the wait has not ended
    * @param seconds as in the lead time, where time as a draft is coding
+   * @param workingSeconds the part within the working hours; for a direct commit, all seconds
    */
   record Wait(
-      String kind, Label label, String phrase, Instant from, @Nullable Instant to, long seconds) {
+      String kind,
+      Label label,
+      String phrase,
+      Instant from,
+      @Nullable Instant to,
+      long seconds,
+      long workingSeconds) {
+    /** Returns the working time as text; empty if all of the wait is working time. */
+    String workingTime() {
+      return workingSeconds < seconds ? Numbers.workingDuration((double) workingSeconds) : "";
+    }
+
     boolean isDeployment() {
       return kind.equals("deploy");
     }
@@ -51,8 +65,10 @@ final class ChangeWaits {
     return builder.waits;
   }
 
+  /** Compares working time, so that a weekend does not decide. */
   static Wait longest(List<Wait> waits) {
-    return Collections.max(waits, Comparator.comparingLong(Wait::seconds));
+    return Collections.max(
+        waits, Comparator.comparingLong(Wait::workingSeconds).thenComparingLong(Wait::seconds));
   }
 
   private void addPullRequest(ResultRow pullRequest) {
@@ -73,7 +89,7 @@ final class ChangeWaits {
     if (reviewed != null) {
       add(
           "pickup",
-          new Label("Waiting for review", "ready → first review"),
+          new Label("Wait for the first review", "ready → first review"),
           "for the first review",
           reviewed);
     }
@@ -86,7 +102,7 @@ final class ChangeWaits {
           last.equals("merged") ? "for the merge, without a review" : "for the first review";
       add(
           "pickup",
-          new Label("Waiting for review", "ready → " + last + ", no review"),
+          new Label("Wait for the first review", "ready → " + last + ", no review"),
           phrase,
           end);
     } else {
@@ -101,8 +117,34 @@ final class ChangeWaits {
         to != null && status.row().has(kind + "_seconds")
             ? status.row().number(kind + "_seconds")
             : Wording.seconds(previousEnd, Objects.requireNonNullElse(to, now));
-    waits.add(new Wait(kind, label, phrase, previousEnd, to, seconds));
+    waits.add(
+        new Wait(
+            kind, label, phrase, previousEnd, to, seconds, workingSeconds(kind, previousEnd, to)));
     previousEnd = to == null ? previousEnd : to;
+  }
+
+  private long workingSeconds(String kind, Instant from, @Nullable Instant to) {
+    ResultRow row = status.pullRequest();
+    Instant until = Objects.requireNonNullElse(to, now);
+    if (!row.exists()) {
+      return Wording.seconds(from, until);
+    }
+    if (to != null && row.has(kind + "_working_seconds")) {
+      return row.number(kind + "_working_seconds");
+    }
+    WorkingHours hours =
+        new WorkingHours(
+            row.text("work_timezone"),
+            row.number("work_days"),
+            row.number("work_start_seconds"),
+            row.number("work_day_seconds"));
+    if (to != null && kind.equals("coding") && row.has("pickup_working_seconds")) {
+      // As in the lead time, coding is all time in which the pull request was not ready.
+      long ready = row.number("pickup_working_seconds") + row.number("review_working_seconds");
+      return Math.max(
+          0, hours.secondsBetween(from, row.time("merged_at", "first_review_at")) - ready);
+    }
+    return hours.secondsBetween(from, until);
   }
 
   private void addDeployments(Instant mergedAt) {
@@ -122,6 +164,14 @@ final class ChangeWaits {
       String service, String detail, String link, Instant from, @Nullable Instant to) {
     Label label = new Label("Deployment of " + service, detail, link);
     long seconds = Wording.seconds(from, to == null ? now : to);
-    waits.add(new Wait("deploy", label, "for the deployment of " + service, from, to, seconds));
+    waits.add(
+        new Wait(
+            "deploy",
+            label,
+            "for the deployment of " + service,
+            from,
+            to,
+            seconds,
+            workingSeconds("deploy", from, to)));
   }
 }

@@ -32,7 +32,8 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   private static final String PULL_REQUEST_COLUMNS =
       """
       state, draft, base_ref, head_ref, head_sha, commit_shas, created_at, ready_at,
-      first_review_at, approved_at, closed_at, additions, deletions, changed_files""";
+      first_review_at, approved_at, closed_at, additions, deletions, changed_files,
+      pickup_working_seconds, review_working_seconds, work_timezone, work_days, work_start_seconds, work_day_seconds""";
   private static final String DEPLOYMENT_COLUMNS =
       """
       scope, deployment_key, source, repo_name, deployment_id, service, environment, state, method,

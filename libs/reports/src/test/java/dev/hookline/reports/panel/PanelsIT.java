@@ -228,8 +228,8 @@ class PanelsIT {
   @ParameterizedTest
   @CsvSource({
     "pull-request-summary, 0, pull-requests, merged",
-    "pull-request-summary, 1, time-to-first-review, median_seconds",
-    "pull-request-summary, 2, time-to-merge, median_seconds",
+    "pull-request-summary, 1, time-to-first-review, median_working_seconds",
+    "pull-request-summary, 2, time-to-merge, median_working_seconds",
     "pull-request-summary, 3, merged-without-review, without_review_share",
     "ci-summary, 2, run-time, median_seconds",
     "ci-summary, 3, queue-time, median_seconds",

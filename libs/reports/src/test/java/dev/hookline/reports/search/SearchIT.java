@@ -41,18 +41,24 @@ class SearchIT {
         .extracting(change -> change.name() + " " + change.summary())
         .containsExactly(
             "acme/shop#6 closed without a merge on 2025-03-05 16:00 UTC",
-            "acme/shop#5 waiting for review since 2025-03-05 14:00 UTC",
+            "acme/shop#5 waiting for the first review since 2025-03-05 14:00 UTC",
             "acme/shop#4 merged on 2025-03-05 13:00 UTC, not yet live in acme/shop",
             "acme/shop#2 reverted by acme/shop#3 on 2025-03-05 10:00 UTC",
             "acme/shop#1 live in acme/shop since 2025-03-05 03:00 UTC");
     assertThat(changes)
         .extracting(SearchResult.Change::longestWait)
         .containsExactly(
-            new LongestWait("pickup", "for the first review", 3_600, false),
-            new LongestWait("pickup", "for the first review", 10 * 3_600, true),
-            new LongestWait("deploy", "for the deployment", 11 * 3_600, true),
-            new LongestWait("deploy", "for the deployment", 3 * 3_600, false),
-            new LongestWait("pickup", "for the first review", 48 * 3_600, false));
+            new LongestWait("pickup", "for the first review", 3_600, "", false),
+            new LongestWait("pickup", "for the first review", 10 * 3_600, "", true),
+            new LongestWait("deploy", "for the deployment", 11 * 3_600, "", true),
+            new LongestWait("deploy", "for the deployment", 3 * 3_600, "", false),
+            new LongestWait("pickup", "for the first review", 48 * 3_600, "", false));
+  }
+
+  @Test
+  void aWeekendDoesNotDecideTheLongestWait() {
+    assertThat(onlyChange("parcel labels").longestWait())
+        .isEqualTo(new LongestWait("coding", "in coding", 5 * 3_600, "", false));
   }
 
   @Test

@@ -50,6 +50,7 @@ final class SearchedHistory {
     rollBack();
     guess();
     rename();
+    waitOverAWeekend();
     for (int i = 0; i < 51; i++) {
       open(70 + i, "Bump a library");
     }
@@ -66,6 +67,15 @@ final class SearchedHistory {
     for (SimulatedCommit commit : List.of(good, bad, good)) {
       cart.deploy(hour(hour), "production", commit.sha()).status(hour(hour++), "success");
     }
+  }
+
+  /** Coding takes five hours on a Friday. The review comes early on Monday. */
+  private void waitOverAWeekend() {
+    SimulatedRepository labels = team.repository("labels");
+    SimulatedCommit commit = labels.commit(ada, hour(-54), "a").message("Print parcel labels");
+    SimulatedPullRequest request = labels.pullRequest(ada, hour(-49), "parcels", commit);
+    request.review(team.user("bob"), hour(1), "approved");
+    request.close(ada, hour(2));
   }
 
   private void rename() {

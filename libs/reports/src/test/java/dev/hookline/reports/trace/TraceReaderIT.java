@@ -61,7 +61,7 @@ class TraceReaderIT {
 
     assertThat(page.answer())
         .matches(
-            "Live in cart and web since Wed .*, 09:00; it waited longest for the first review, 6 d\\.");
+            "Live in cart and web since Wed .*, 09:00; it waited longest for the first review, 6 d \\(96 working h\\)\\.");
     assertThat(steps(page))
         .containsSubsequence(
             "SHOP-1 in progress",
