@@ -270,10 +270,12 @@ class NumbersCommandsIT {
         services:
           api: {repository: umbrella/api, team: core}
           web: {repository: umbrella/web, team: Core}
+        working_hours: {teams: {cor: {timezone: Asia/Tokyo}}}
         """);
 
     assertThat(run("catalog", "apply", file.toString(), "--dry-run").err())
         .contains("services.web.team: no member of 'Core' is known; write core, or list its")
+        .contains("working_hours.teams: no member of 'cor' is known; write core")
         .doesNotContain("services.api.team");
   }
 

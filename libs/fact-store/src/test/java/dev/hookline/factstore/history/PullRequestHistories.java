@@ -22,6 +22,37 @@ final class PullRequestHistories {
     addReviews(histories);
     addLinks(histories);
     addPeople(histories);
+    histories.add(
+        "open and ended waits have the same working time", PullRequestHistories::workingTime);
+  }
+
+  /** New York's clocks go forward on Sunday, 8 March. Bob's team works at night in India. */
+  private static void workingTime(GoldenHistory h) {
+    h.catalog(
+        """
+        {'teams': {'night': ['github:bob']}, 'timezone': 'America/New_York',
+         'working_hours': {'from': '09:00', 'to': '17:00', 'teams': {'night': {
+           'days': ['sun', 'mon', 'tue', 'wed', 'thu'], 'from': '22:00', 'to': '06:00', 'timezone': 'Asia/Kolkata'}}}}
+        """);
+    h.shop.pullRequest(h.bob, at("5 23:30"), "a", h.shop.commit(h.bob, at("5 23:00"), "a"));
+    h.shop
+        .pullRequest(h.bob, at("5 23:30"), "b", h.shop.commit(h.bob, at("5 23:00"), "b"))
+        .review(h.ada, at("9 13:17"), "approved");
+    h.open("6 21:50", "c");
+    SimulatedPullRequest merged = h.open("6 21:50", "d");
+    merged.review(h.bob, at("9 13:17"), "approved");
+    merged.merge(h.bob, at("10 13:17"), MergeMethod.SQUASH);
+    h.expect(
+        "SELECT pickup_seconds, pickup_working_seconds, review_working_seconds FROM v_pull_requests ORDER BY number",
+        "- - -",
+        "308820 32400 -",
+        "- - -",
+        "228420 1620 28800");
+    String queue =
+        "SELECT waiting_working_seconds FROM v_review_queue(at = '%s') WHERE org = '%s' ORDER BY number";
+    h.expect(queue.formatted("2026-03-09 13:17:00", h.org()), "32400", "1620");
+    // 522 weeks of 40 hours later.
+    h.expect(queue.formatted("2036-03-10 13:17:00", h.org()), "75200400", "75169620");
   }
 
   private static void addTimes(Histories histories) {
@@ -134,7 +165,7 @@ final class PullRequestHistories {
               "2 10:00 2 11:00 2 12:00 2");
         });
     histories.add(
-        "without a review pickup ends at the merge",
+        "without a review the wait for it ends at the merge",
         h -> {
           SimulatedPullRequest change = h.open("2 09:00", "fix");
           change.merge(h.ada, at("2 10:00"), MergeMethod.SQUASH);
