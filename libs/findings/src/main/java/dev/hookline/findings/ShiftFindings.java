@@ -19,7 +19,7 @@ final class ShiftFindings {
     FIRST_REVIEW(
         Measure.FIRST_REVIEW,
         "time-to-first-review",
-        "pull requests of %s wait %s for the first review, in working time"),
+        "pull requests of %s wait %s for the first review"),
     DEPLOYMENTS(Measure.DEPLOYMENTS, "deployment-frequency", "%s has %s deployments a week");
 
     final Measure measure;
