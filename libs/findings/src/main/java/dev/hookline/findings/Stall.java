@@ -1,6 +1,7 @@
 package dev.hookline.findings;
 
 import dev.hookline.clients.Numbers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
@@ -20,12 +21,16 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
   private static final int MIN_GAPS = 5;
   private static final int MIN_RATIO = 3;
 
+  /** A burst of deployments, such as around a launch, is not a habit. */
+  private static final long MIN_HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
+
   /**
    * Returns a finding if the running gap is the longest, and over three times the median. A change
    * must have waited for longer than the median: a quiet service is not stalled by its next merge.
    */
   Optional<Finding> finding(Weeks weeks) {
-    if (deployments.length <= MIN_GAPS) {
+    if (deployments.length <= MIN_GAPS
+        || deployments[deployments.length - 1] - deployments[0] < MIN_HISTORY_SECONDS) {
       return Optional.empty();
     }
     double[] gaps =

@@ -26,6 +26,7 @@ class StallTest {
     assertThat(stall(15, 55, 32, 29, 26, 21, 17)).as("an earlier gap was longer").isEmpty();
     assertThat(stall(15, 47, 41, 35, 29, 23, 17)).as("under three times the median").isEmpty();
     assertThat(stall(15, 23, 20, 17)).as("too few gaps").isEmpty();
+    assertThat(stall(15, 22, 21, 20, 19, 18, 17)).as("one burst of deployments").isEmpty();
     assertThat(stall(1, 35, 32, 29, 26, 21, 17)).as("a quiet service has just merged").isEmpty();
   }
 
