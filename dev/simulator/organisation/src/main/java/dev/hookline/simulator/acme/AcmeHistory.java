@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -35,19 +36,25 @@ public final class AcmeHistory {
   /** With this seed, no other service's metrics change much by chance. */
   private static final long SEED = 3;
 
-  private final LocalDate monday;
+  /**
+   * The day from which all ids are derived: the Tuesday of the first week shown. Release 0.1.0 took
+   * the Monday. Its histories keep their shorter stocktake, so that the demo can continue them.
+   */
+  private final LocalDate idDay;
 
   /** Creates the history as it is first shown on this day, in UTC. */
   public AcmeHistory(LocalDate day) {
-    this.monday = day.with(DayOfWeek.MONDAY);
+    this(day.with(DayOfWeek.TUESDAY).toEpochDay());
+  }
+
+  AcmeHistory(long idEpochDay) {
+    this.idDay = LocalDate.ofEpochDay(idEpochDay);
   }
 
   /** Returns the history in which a repository or project has this id, if the demo made that id. */
   public static Optional<AcmeHistory> ofRepository(long id) {
     long day = SimulatedOrganisation.ownerOf(id);
-    return day > 0 && day < 100_000
-        ? Optional.of(new AcmeHistory(LocalDate.ofEpochDay(day)))
-        : Optional.empty();
+    return day > 0 && day < 100_000 ? Optional.of(new AcmeHistory(day)) : Optional.empty();
   }
 
   /** Returns the webhooks before a moment, oldest first. */
@@ -57,15 +64,16 @@ public final class AcmeHistory {
     SimulatedOrganisation organisation =
         new SimulatedOrganisation(
             ORG,
-            monday.toEpochDay(),
+            idDay.toEpochDay(),
             webhook -> {
               if (isNeeded(webhook)) {
                 webhooks.add(webhook);
               }
             });
+    LocalDate monday = idDay.with(DayOfWeek.MONDAY);
     Instant start = monday.minusWeeks(WEEKS).atStartOfDay(ZoneOffset.UTC).toInstant();
     new DemoScript(new AcmeCompany(organisation, scheduler, Practices.DEMO, start), start)
-        .schedule();
+        .schedule(Duration.ofDays(idDay.equals(monday) ? 0 : 14));
     while (scheduler.runNext()) {
       // Each step sends its webhooks.
     }

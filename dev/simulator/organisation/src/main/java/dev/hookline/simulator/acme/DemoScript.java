@@ -77,13 +77,13 @@ final class DemoScript {
   }
 
   /** Adds the services to the company, and schedules everything that happens. */
-  void schedule() {
+  void schedule(Duration freezeBeforeLastWeek) {
     SERVICES.lines().map(ServiceProfile::parse).forEach(this::addService);
     company.scheduleWork();
     OUTAGES.lines().forEach(this::scheduleOutage);
     scheduleSlowReviews();
     scheduleExampleTicket();
-    scheduleFreeze();
+    scheduleFreeze(freezeBeforeLastWeek);
   }
 
   private void addService(ServiceProfile profile) {
@@ -134,11 +134,11 @@ final class DemoScript {
   }
 
   /** Freezes a service for a stocktake, so that it is stalled on whichever day the demo runs. */
-  private void scheduleFreeze() {
+  private void scheduleFreeze(Duration beforeLastWeek) {
     AcmeService warehouse = company.service("warehouse");
     Instant from = morningOf(AcmeHistory.WEEKS - 1, 1);
     Instant until = morningOf(AcmeHistory.WEEKS + 1, 0);
-    scheduler.at(from.minus(Duration.ofDays(14)), at -> warehouse.deployer.freezeUntil(until));
+    scheduler.at(from.minus(beforeLastWeek), at -> warehouse.deployer.freezeUntil(until));
     scheduleTicket(
         from,
         "Story | Count stock by scanner, to go live after the stocktake | Add scanner counts to the stock sync",
