@@ -110,9 +110,9 @@ function linkedChartAndTable(panel, table, timeUnit, explainLink) {
   const { columns, rows } = table;
   function pointLink(row, i) {
     const isOverTime = columns[0].name === "period_start";
-    return explainLink(
-      isOverTime ? { at: row[0].value, series: columns[i].label } : { series: row[0].value },
-    );
+    // The API names a percentile as its column does, such as "p90".
+    const series = /^p\d+/.exec(columns[i].name)?.[0] ?? columns[i].label;
+    return explainLink(isOverTime ? { at: row[0].value, series } : { series: row[0].value });
   }
   const openPoint = (row, i) => navigate(pointLink(rows[row], i));
   const cellLink = (row, i) => i > 0 && element("a", { href: pointLink(row, i) }, row[i].text);

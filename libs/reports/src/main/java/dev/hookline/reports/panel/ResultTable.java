@@ -97,7 +97,7 @@ public record ResultTable(
       return "wait for the first review";
     }
     return name.replaceFirst("_(working_seconds|seconds|share)$", "")
-        .replaceFirst("^p90$", "90th percentile")
+        .replaceFirst("^p([89]0)$", "$1th percentile")
         .replace('_', ' ');
   }
 }

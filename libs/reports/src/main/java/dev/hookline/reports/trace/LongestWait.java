@@ -1,5 +1,7 @@
 package dev.hookline.reports.trace;
 
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param workingTime such as "27 working min"; empty if all of the wait is working time
  * @param ongoing whether the change still waits there
  */
+@JsonNaming(SnakeCaseStrategy.class)
 public record LongestWait(
     String part, String label, long seconds, String workingTime, boolean ongoing) {
 
