@@ -48,14 +48,14 @@ abstract class PanelChecks {
             browser.strings(
                 """
             [...document.querySelectorAll("hookline-chart")].map(chart => {
-              const amount = text => [...text.replaceAll(",", "").matchAll(/([0-9.]+) ?([a-z]*)/g)]
+              const amount = text => [...text.replaceAll(/,|working /g, "").matchAll(/([0-9.]+) ?([a-z]*)/g)]
                 .reduce((sum, [, n, unit]) => sum + n * ({ min: 60, h: 3600, d: 86400 }[unit] ?? 1), 0);
               const { series, yAxis } = echarts.getInstanceByDom(chart).getOption();
               const unit = amount(yAxis[0].axisLabel.formatter.replace("{value}", 1));
               const drawn = (i, r) => series.flatMap(line => line.data[r] ?? []).find(point => point.column === i + 1).value;
               return [...new Set(series.map(line => line.name))].every((_, i) => [...chart.nextSibling.querySelector("tbody").rows].every((row, r) => {
                 const text = row.cells[i + 1].textContent;
-                const rounding = text.includes("d") ? 3601 : /h|min/.test(text) ? 61 : 0.51;
+                const rounding = text.includes("d") ? 3601 : text.includes("working h") ? 1801 : /h|min/.test(text) ? 61 : 0.51;
                 return text === "–" ? drawn(i, r) == null : Math.abs(drawn(i, r) * unit - amount(text)) < rounding;
               }));
             })
@@ -189,6 +189,7 @@ abstract class PanelChecks {
   @Test
   void theSlowestChangesAreBarsToScaleThatLeadToTheirPages() {
     console.open("page=delivery");
+    browser.click(".bars .more");
 
     ResultTable table = read("slow-changes");
     List<Cell> parts =

@@ -158,7 +158,7 @@ abstract class TableChecks {
     browser.evaluate(
         """
         import("./panel.js").then(({ panelCard }) => document.querySelector("main").append(
-          panelCard({ name: "test", title: "Test", chart: "table" }, { table: {
+          panelCard({ name: "test", title: "Test", about: "A test.", chart: "table" }, { table: {
             notes: [],
             columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|before|verdict)/, "").replace("_", " ") })),
             rows: (%s).map(row => row.map(cell =>
