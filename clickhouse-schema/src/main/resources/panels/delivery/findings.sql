@@ -1,7 +1,7 @@
 -- title: Findings
 -- order: 100
 -- chart: findings
--- about: What changed in the last 26 weeks, whatever the time range. A shift is a lasting change that a statistical test tells from chance. A series is one metric of a service, a team or the organisation. The test misses small shifts, and most shifts of a small service. What happened in the same weeks need not be the cause.
+-- about: What changed in the last 26 weeks, whatever the time range. A shift is a lasting change that a statistical test tells from chance. It checks the metrics of each service, each team and the organisation. The test misses small shifts, and most shifts of a small service. What happened in the same weeks need not be the cause.
 -- Without a finding there is one row, whose kind is empty. Before the first computation there is no row.
 WITH (
     SELECT groupUniqArray(service) FROM v_services WHERE org = {org:String} AND {repo_id:UInt64} <> 0 AND repo_id = {repo_id:UInt64}
@@ -33,5 +33,6 @@ LEFT JOIN
         AND ({team:String} = '' OR has(teams, {team:String}))
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64} OR (repo_id = 0 AND hasAny(services, services_of_repository)))
 ) AS found USING (computed_at)
-ORDER BY position
+-- The problems of one subject stay together, at the place of the first.
+ORDER BY min(position) OVER (PARTITION BY subject_kind, subject, is_worse), position
 LIMIT 200

@@ -18,6 +18,15 @@ const SHIFTED_ROWS = {
   "lead-time": "See the changes",
   "time-to-first-review": "See the pull requests",
 };
+/** What the bars of a finding's chart are, by its metric. */
+const BARS = {
+  "lead-time": "Lead time",
+  "time-to-first-review": "Wait for the first review",
+  "change-failure-rate": "Change failure rate",
+  "deployment-frequency": "Deployments",
+  "flaky-jobs": "Flaky failures",
+  "queue-time": "Queue time",
+};
 
 /** Creates the content of the card. link(changes) returns a URL. A report has no links. */
 export function findingViews({ columns, rows }, link) {
@@ -40,7 +49,7 @@ function coverageView({ tested_series: tested, small_series: small, computed_at:
   return element(
     "p",
     { class: "legend" },
-    `Series tested for a shift: ${tested}. With too little data to tell: ${small}. Computed at ${computedAt}.`,
+    `Metrics checked for a lasting change: ${tested}. Metrics with too little data to tell: ${small}. Last check: ${computedAt}.`,
   );
 }
 
@@ -62,17 +71,22 @@ function findingView(finding, link) {
     element(
       "div",
       { class: "sentences" },
-      element("p", {}, text),
+      element("p", {}, withUnbrokenUnits(text)),
       element(
         "p",
         {},
-        detail,
+        withUnbrokenUnits(detail),
         " ",
         link && element("a", { href: rowsLink(finding, link) }, linkText),
       ),
     ),
     finding.weeks.length > 0 && weeksView(finding),
   );
+}
+
+/** Keeps a number and its unit on one line. */
+function withUnbrokenUnits(text) {
+  return text.replace(/(\d) (?=%|(d|h|min|s)\b)/g, "$1\u00a0");
 }
 
 /** Returns the URL of a finding's rows. It replaces the filters by the finding's subject and time range. */
@@ -89,6 +103,7 @@ function rowsLink({ kind, subject, subject_kind: subjectKind, metric, since_day:
 /** Draws a bar for each week. The weeks since the finding began are coloured and shaded. */
 function weeksView({
   kind,
+  metric,
   weeks,
   weekly_values: values,
   since_day: since,
@@ -110,9 +125,11 @@ function weeksView({
   );
   const day = (date) => DAY.format(new Date(date));
   const path = (name, d) => element("path", { class: name, d });
+  const title = `${BARS[metric]}, by week`;
   return element(
     "div",
-    { class: "weeks", role: "img", "aria-label": `Weekly values, marked since ${day(since)}` },
+    { class: "weeks", role: "img", "aria-label": `${title}, marked since ${day(since)}` },
+    element("div", {}, element("span", {}, title)),
     element(
       "svg",
       { viewBox: "0 0 100 40", preserveAspectRatio: "none" },

@@ -14,9 +14,10 @@ export function headlineViews({ columns, rows, running }, link) {
     headlineView(row, sparkline(trends[i].slice(start), running), link),
   );
   const [, previousDays] = /\((.*)\)/.exec(columns[3].label);
+  const isMarked = rows.some((row) => MARKS.includes(row[4].value));
   const legend = [
     rows.some((row) => row[3].value !== null) &&
-      `“Before” is ${previousDays}. A difference without a mark may be chance.`,
+      `“Before” is ${previousDays}. A difference ${isMarked ? "without a colour " : ""}may be chance.`,
     running && trends.some((trend) => trend.at(-1) != null) && RUNNING,
   ].filter(Boolean);
   return [

@@ -56,10 +56,14 @@ abstract class FindingChecks {
     console.open("org=acme&from=3d", PeopleVisibility.HIDDEN);
 
     assertThat(browser.texts("#page > :first-child h2")).containsExactly("Findings");
-    assertThat(visibleStates()).containsExactly("Worse", "Worse", "Stall", "Flaky job");
+    assertThat(visibleStates()).containsExactly("Worse", "Worse", "Worse", "Stall");
+    assertThat(browser.texts(".findings h3")).startsWith(HTML, HTML, "acme/shop", "acme/shop");
+    assertThat(browser.texts(".weeks > :first-child"))
+        .containsSubsequence(
+            "Lead time, by week", "Deployments, by week", "Flaky failures, by week");
     assertHostileNamesAreText();
     browser.click(".findings .more");
-    assertThat(visibleStates()).endsWith("Flaky job", "Better", "Worse");
+    assertThat(visibleStates()).endsWith("Stall", "Flaky job", "Better");
     console.assertAccessibleInBothThemes();
 
     console.openReport("acme");
@@ -116,7 +120,7 @@ abstract class FindingChecks {
     compute();
     console.open("org=acme&from=6d");
     assertThat(browser.texts(".findings").get(0))
-        .contains("does not mean that all is well", "tested for a shift: 2.")
+        .contains("does not mean that all is well", "for a lasting change: 2.")
         .contains("too little data to tell: 1.", since.plusWeeks(2) + " 06:30");
     assertThat(browser.texts("[data-mark], [data-sign]")).isEmpty();
   }
