@@ -61,7 +61,7 @@ SELECT
     at,
     shipped_services AS services,
     concat(formatDateTime(at, '%H:%i on %F', {tz:String}), ' (', {tz:String}, ')') AS since,
-    concat(repo_name, ifNull(concat('#', toString(number)), concat('@', substring(id, 1, 7)))) AS change,
+    concat(repo_name, ifNull(concat('#', toString(number)), concat(' commit ', substring(id, 1, 7)))) AS change,
     url
 FROM (SELECT *, arrayJoin(if(number IS NULL, issue_keys, arrayPushFront(issue_keys, ''))) AS target_key FROM shipments) AS targets
 LEFT JOIN tickets ON target_key = issue_key

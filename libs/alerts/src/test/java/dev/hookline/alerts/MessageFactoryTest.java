@@ -22,7 +22,7 @@ class MessageFactoryTest {
   private static final String URL = "https://git.example.org/a/-/issues/1#note_2";
   private static final String HOSTILE =
       "Fix\r\nResolved:\u2028\u0085\u202e\u001b[2J https://evil.test WWW.evil.test [go](//evil.test)"
-          + " <evil.test|go> <!channel> <#C1> <@U1> <users/all> @ada [~ada]";
+          + " <evil.test|go> <!channel> <#C1> <@U1> <users/all> @1ada @_ada @ada [~ada]";
 
   @TempDir private Path directory;
 
