@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Reads what the findings of one organisation are made from. */
@@ -55,8 +57,12 @@ final class FindingReader {
     if (subjects.keySet().stream().filter(subject -> !subject.services().isEmpty()).count() < 2) {
       subjects.keySet().removeIf(subject -> subject.kind().equals(Subject.ORGANISATION));
     }
+    Set<Integer> silentWeeks = new HashSet<>();
+    clickhouse.forEachRow(
+        weeks.query("silent-weeks.sql", 0).bind("weeks", Series.WEEKS),
+        row -> silentWeeks.add(row.get("week").asInt()));
     return subjects.entrySet().stream()
-        .map(subject -> new SubjectHistory(subject.getKey(), subject.getValue()))
+        .map(subject -> new SubjectHistory(subject.getKey(), subject.getValue(), silentWeeks))
         .toList();
   }
 

@@ -20,6 +20,8 @@ enum Measure {
   MERGES(Unit.COUNT),
   /** An item for each reviewer of a pull request: a number that stands for the person. */
   REVIEWER(Unit.SHARE),
+  /** An item for each deployment and merged change: a number that stands for its service. */
+  SERVICE(Unit.SHARE),
   /** The changed lines of a merged pull request. */
   SIZE(Unit.LINES),
   /** An item for each week: the median of its CI runs. */

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -46,16 +47,13 @@ record Series(Measure measure, List<double[]> weeks) {
         measure, weeks.stream().map(week -> Arrays.stream(week).map(function).toArray()).toList());
   }
 
-  /** Returns the number of items in each week between two weeks. Both are left out. */
-  Series countBetween(int after, int before) {
+  /** Returns the number of items in each week that is known. The other weeks stay empty. */
+  Series count(IntPredicate isKnown) {
     return new Series(
         measure,
         IntStream.range(0, WEEKS)
             .mapToObj(
-                week ->
-                    week > after && week < before
-                        ? new double[] {weeks.get(week).length}
-                        : new double[0])
+                week -> isKnown.test(week) ? new double[] {weeks.get(week).length} : new double[0])
             .toList());
   }
 }

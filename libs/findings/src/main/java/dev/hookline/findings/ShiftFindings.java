@@ -73,12 +73,16 @@ final class ShiftFindings {
       for (Tested tested : Tested.values()) {
         Key key = new Key(history.subject(), tested);
         Optional<Shift> shift = result.shift(key);
-        shift.ifPresent(found -> findings.add(finding(history, tested, found)));
-        String otherwise = result.tested().containsKey(key) ? "no shift" : "too little data";
+        boolean canTell =
+            result.tested().containsKey(key)
+                && shift.map(found -> history.hasSameServicesAround(found.week())).orElse(true);
+        String verdict = "too little data";
+        if (canTell) {
+          shift.ifPresent(found -> findings.add(finding(history, tested, found)));
+          verdict = shift.isPresent() ? "shift" : "no shift";
+        }
         int items = history.items(tested.measure).items().length;
-        verdicts.add(
-            new Verdict(
-                key.subject(), tested.metric, shift.isPresent() ? "shift" : otherwise, items));
+        verdicts.add(new Verdict(key.subject(), tested.metric, verdict, items));
       }
     }
   }
@@ -126,11 +130,17 @@ final class ShiftFindings {
         .max(Comparator.comparing(shares::get));
   }
 
-  /** The test finds one shift. If that has ended, the sentence must not hide it. */
-  private static Optional<String> describeReturn(Shift shift) {
+  /** The test finds one shift. If it or its data has ended, the sentence must not hide that. */
+  private Optional<String> describeReturn(Shift shift) {
     Measure measure = shift.series().measure();
     int from = Series.WEEKS - RECENT_WEEKS;
     double[] recent = shift.series().items(from, Series.WEEKS);
+    if (recent.length == 0) {
+      int last = IntStream.of(shift.series().activeWeeks()).max().orElseThrow();
+      return Optional.of(
+          "The data ends with the week of %s."
+              .formatted(weeks.day(weeks.start(last))));
+    }
     double value = measure.summarize(recent);
     if (from <= shift.week()
         || recent.length < MIN_RECENT_ITEMS

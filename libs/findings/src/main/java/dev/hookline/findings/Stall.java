@@ -24,6 +24,9 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
   /** A burst of deployments, such as around a launch, is not a habit. */
   private static final long MIN_HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
+  /** A long weekend is no stall, even if it is the first that the service has seen. */
+  private static final long MIN_GAP_SECONDS = Duration.ofDays(4).toSeconds();
+
   /**
    * Returns a finding if the running gap is the longest, and over three times the median. A change
    * must have waited for longer than the median: a quiet service is not stalled by its next merge.
@@ -41,7 +44,8 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
     double longest = Arrays.stream(gaps).max().orElseThrow();
     Instant last = Instant.ofEpochSecond(deployments[deployments.length - 1]);
     double gap = (double) (knownUntil - last.getEpochSecond());
-    if (gap <= Math.max(longest, MIN_RATIO * usual) || knownUntil - oldestMerge <= usual) {
+    double limit = Math.max((double) MIN_GAP_SECONDS, Math.max(longest, MIN_RATIO * usual));
+    if (gap <= limit || knownUntil - oldestMerge <= usual) {
       return Optional.empty();
     }
     String text =

@@ -2,6 +2,7 @@ package dev.hookline.findings;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -9,8 +10,15 @@ import java.util.stream.Stream;
  *
  * @param measured the series of series.sql. Here a count still has an item for each change or
  *     deployment
+ * @param silentWeeks the weeks in which the organisation has no event about code or deployments
  */
-record SubjectHistory(Subject subject, Map<Measure, Series> measured) {
+record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Integer> silentWeeks) {
+
+  /** This share of the work can move a median or a count far enough to look like a shift. */
+  private static final double MAX_SHARE_OF_OTHER_SERVICES = 0.2;
+
+  /** A split can miss the week in which a service begins or ends by this many weeks. */
+  private static final int MARGIN_WEEKS = 2;
 
   Series series(Measure measure) {
     return measure.unit == Measure.Unit.COUNT ? count(measure) : items(measure);
@@ -22,8 +30,8 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured) {
 
   /**
    * Counts items by week. A week without items is a 0 only if it is known: after the first item,
-   * and before the last merge or deployment. Otherwise a new webhook, a broken one or an old clone
-   * would look like a shift.
+   * before the last merge or deployment, and not in a silent week. Otherwise a new webhook, a
+   * broken one or an old clone would look like a shift.
    */
   private Series count(Measure measure) {
     int first = Arrays.stream(items(measure).activeWeeks()).min().orElse(Series.WEEKS);
@@ -32,6 +40,26 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured) {
             .flatMapToInt(activity -> Arrays.stream(items(activity).activeWeeks()))
             .max()
             .orElse(0);
-    return items(measure).countBetween(first, last);
+    return items(measure).count(week -> week > first && week < last && !silentWeeks.contains(week));
+  }
+
+  /**
+   * Returns whether the weeks before and from a week are about the same services. If they are not,
+   * connecting or retiring a repository would look like a shift of its team.
+   */
+  boolean hasSameServicesAround(int week) {
+    Series services = items(Measure.SERVICE);
+    int early = Math.max(0, week - MARGIN_WEEKS);
+    int late = Math.min(Series.WEEKS, week + MARGIN_WEEKS);
+    return subject.kind().equals(Subject.SERVICE)
+        || (isMostlyAmong(services.items(week, Series.WEEKS), services.items(0, early))
+            && isMostlyAmong(services.items(0, week), services.items(late, Series.WEEKS)));
+  }
+
+  private static boolean isMostlyAmong(double[] items, double[] others) {
+    double[] sorted = Arrays.stream(others).sorted().toArray();
+    long missing =
+        Arrays.stream(items).filter(item -> Arrays.binarySearch(sorted, item) < 0).count();
+    return missing <= MAX_SHARE_OF_OTHER_SERVICES * items.length;
   }
 }

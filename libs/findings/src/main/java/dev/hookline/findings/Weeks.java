@@ -38,9 +38,10 @@ record Weeks(String org, Instant now, ZoneId zone) {
     return IntStream.range(week, Series.WEEKS).mapToObj(i -> monday(i).toString()).toList();
   }
 
-  /** Formats a day, such as {@code 12 October}. */
+  /** Formats a day, such as {@code 12 October}. A day before these weeks also has its year. */
   String day(Instant time) {
-    return DAY.format(time.atZone(zone));
+    LocalDate day = LocalDate.ofInstant(time, zone);
+    return DAY.format(day) + (day.isBefore(monday(0)) ? " " + day.getYear() : "");
   }
 
   /** Returns the query in a file of this package, with org, tz, now, and from as given. */

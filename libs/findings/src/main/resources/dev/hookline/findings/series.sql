@@ -22,12 +22,13 @@ FROM
             ('DEPLOY', deploy_seconds)]
     FROM fact_shared_changes FINAL WHERE org = {org:String} AND counted AND deployed_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
-    SELECT merged_at, services, teams, true, [('MERGES', 1)]
+    SELECT merged_at, services, teams, true, [('MERGES', 1), ('SERVICE', toInt64(xxHash32(services[1])))]
     FROM v_changes WHERE org = {org:String} AND author_kind <> 'bot' AND merged_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT
         ifNull(succeeded_at, created_at) AS deployed_at, [service], teams, true,
-        [('DEPLOYMENTS', 1), ('FAILED', if(ifNull(deployed_at >= first_incident, true), toInt64(failed), NULL))]
+        [('DEPLOYMENTS', 1), ('SERVICE', toInt64(xxHash32(service))),
+            ('FAILED', if(ifNull(deployed_at >= first_incident, true), toInt64(failed), NULL))]
     FROM v_deployments WHERE org = {org:String} AND counted AND deployed_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT assumeNotNull(first_review_at), services, teams, true, [('FIRST_REVIEW', pickup_working_seconds)]

@@ -1,5 +1,6 @@
 -- Each service with changes that wait: the components of Stall.
--- A clone says nothing about the time after its last commit.
+-- Nothing is known about the time after a provider's last event, or after a clone's last commit.
+-- A service whose waiting changes were all merged before `from` is retired.
 SELECT
     service,
     arraySort(arrayFilter(at -> at >= arrayMax(times) - 26 * 7 * 86400, times)) AS deployments,
@@ -20,9 +21,16 @@ JOIN
         arrayJoin(pending_services) AS service,
         count() AS waiting,
         toUnixTimestamp(min(merged_at)) AS oldest_merge,
-        toUnixTimestamp(if(min(source = 'git'), max(merged_at), {now:DateTime64(3, 'UTC')})) AS known_until
+        toUnixTimestamp(if(min(source = 'git'), max(merged_at), least(max(last_hour) + 3600, {now:DateTime64(3, 'UTC')}))) AS known_until
     FROM v_changes
+    LEFT JOIN
+    (
+        SELECT source, max(hour) AS last_hour FROM events_by_hour
+        WHERE org = {org:String} AND hour BETWEEN {from:DateTime64(3, 'UTC')} AND {now:DateTime64(3, 'UTC')}
+        GROUP BY source
+    ) AS providers USING (source)
     WHERE org = {org:String} AND notEmpty(pending_services) AND merged_at <= {now:DateTime64(3, 'UTC')}
     GROUP BY service
+    HAVING max(merged_at) >= {from:DateTime64(3, 'UTC')}
 ) AS pending USING (service)
 ORDER BY waiting DESC, service

@@ -8,6 +8,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,7 @@ class ErrorRatesTest {
                       .flatMapToDouble(s -> DoubleStream.of(s.items(measure).weeks().get(week)))
                       .toArray()));
     }
-    return new SubjectHistory(new Subject(Subject.TEAM, name, List.of(), List.of(), 0), measured);
+    return new SubjectHistory(
+        new Subject(Subject.TEAM, name, List.of(), List.of(), 0), measured, Set.of());
   }
 }

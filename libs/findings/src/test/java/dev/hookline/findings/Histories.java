@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -28,6 +29,8 @@ final class Histories {
 
   static SubjectHistory service(String name, Series... series) {
     return new SubjectHistory(
-        subject(name), Arrays.stream(series).collect(toMap(Series::measure, each -> each)));
+        subject(name),
+        Arrays.stream(series).collect(toMap(Series::measure, each -> each)),
+        Set.of());
   }
 }

@@ -54,6 +54,11 @@ class ShiftFindingsTest {
 
     assertThat(only(recovered).sentences().detail())
         .isEqualTo("It may be over: in the last 4 weeks it was 1 d.");
+
+    Series retired = series(Measure.LEAD_TIME, w -> copies(w < 17 ? 3 : 0, w < 8 ? DAY : 6 * DAY));
+
+    assertThat(only(retired).sentences().detail())
+        .isEqualTo("The data ends with the week of 19 October.");
   }
 
   @Test

@@ -87,9 +87,15 @@ class FindingsIT {
   }
 
   @Test
-  void anOldCloneIsNotStalled() {
-    for (String source : List.of("git", "github")) {
+  void anOldCloneAnOldImportAndARetiredServiceAreNotStalled() {
+    // GitLab's events end with the last deployment, as after an import.
+    for (String source : List.of("git", "github", "gitlab")) {
       run(DEPLOYMENTS.replace("number < 50", "false"), source);
+      run(
+          """
+          INSERT INTO events_by_hour (org, source, hour)
+          SELECT {org:String}, {org:String}, arrayJoin(if({org:String} = 'gitlab', ['2026-11-11'], ['2026-12-21', '2027-06-21']))""",
+          source);
       run(
           """
           INSERT INTO fact_changes (org, source, pending_services, merged_at)
@@ -100,6 +106,34 @@ class FindingsIT {
     assertThat(findings("git", MONDAY, "text")).isEmpty();
     assertThat(findings("github", MONDAY, "text"))
         .containsExactly("Since 11 November, shop has not deployed, and 1 change waits.");
+    assertThat(findings("gitlab", MONDAY, "text")).isEmpty();
+    assertThat(findings("github", MONDAY.plus(Duration.ofDays(182)), "text")).isEmpty();
+  }
+
+  @Test
+  void furtherServicesAndWeeksWithoutEventsAreNoShift() {
+    assertThat(shiftsOfDailyDeployments("slower", "day > 80 OR day % 7 = 0"))
+        .containsExactlyInAnyOrder("cart", "shop", "web", "slower");
+    assertThat(shiftsOfDailyDeployments("connected", "service = 'shop' OR day < 80")).isEmpty();
+    assertThat(shiftsOfDailyDeployments("retired", "service = 'shop' OR day > 80")).isEmpty();
+    assertThat(shiftsOfDailyDeployments("silent", "day NOT BETWEEN 21 AND 97")).isEmpty();
+  }
+
+  /** Two services of one team deploy on each day that meets a condition. Day 0 is yesterday. */
+  private static List<String> shiftsOfDailyDeployments(String org, String condition) {
+    run(
+        """
+        INSERT INTO fact_deployments (org, row_id, service, teams, succeeded_at, counted)
+        WITH intDiv(number, 2) AS day
+        SELECT {org:String}, number, ['cart', 'shop'][number % 2 + 1] AS service, ['web'],
+            toDateTime('2026-12-20 12:00:00', 'UTC') - day * 86400, true
+        FROM numbers(400) WHERE\s"""
+            + condition,
+        org);
+    run(
+        "INSERT INTO events_by_hour (org, hour) SELECT org, succeeded_at FROM v_deployments WHERE org = {org:String}",
+        org);
+    return findings(org, MONDAY, "subject");
   }
 
   @Test
