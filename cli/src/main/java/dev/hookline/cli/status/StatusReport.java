@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * The output of {@code hookline status}, as text and as JSON.
@@ -120,12 +119,10 @@ public record StatusReport(
                 tasksByState
                     .computeIfAbsent(task.path("state").asText(), state -> new ArrayList<>())
                     .add(task.path("name").asText()));
-    if (!tasksByState.isEmpty()) {
-      lines.add(
-          "tasks       "
-              + tasksByState.entrySet().stream()
-                  .map(tasks -> tasksText(tasks.getKey(), tasks.getValue()))
-                  .collect(Collectors.joining("; ")));
+    String label = "tasks       ";
+    for (Map.Entry<String, List<String>> tasks : tasksByState.entrySet()) {
+      lines.add(label + tasksText(tasks.getKey(), tasks.getValue()));
+      label = " ".repeat(label.length());
     }
     return lines;
   }
