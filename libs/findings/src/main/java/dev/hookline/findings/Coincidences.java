@@ -56,7 +56,7 @@ final class Coincidences {
         .map(
             share ->
                 share.current() <= STOPPED_SHARE
-                    ? "its main reviewer stopped"
+                    ? "its main reviewer stopped reviewing"
                     : "its main reviewer gives " + share.comparison() + " of the reviews")
         .ifPresent(phrases::add);
     coinciding(byMainReviewer(reviewers, shift.week(), Series.WEEKS), shift)

@@ -138,8 +138,7 @@ final class ShiftFindings {
     if (recent.length == 0) {
       int last = IntStream.of(shift.series().activeWeeks()).max().orElseThrow();
       return Optional.of(
-          "The data ends with the week of %s."
-              .formatted(weeks.day(weeks.start(last))));
+          "The data ends with the week of %s.".formatted(weeks.day(weeks.start(last))));
     }
     double value = measure.summarize(recent);
     if (from <= shift.week()

@@ -37,7 +37,7 @@ class ShiftFindingsTest {
                 "Since the week of 19 October, changes of shop take 6 d instead of 1 d to go live.",
                 "pickup",
                 "The wait for the first review grew most. In the same weeks, its main reviewer"
-                    + " stopped, and one person now gives 75 % of the reviews, and a pull request"
+                    + " stopped reviewing, and one person now gives 75 % of the reviews, and a pull request"
                     + " changes 400 instead of 40 lines."));
   }
 

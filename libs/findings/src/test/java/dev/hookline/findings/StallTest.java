@@ -28,12 +28,14 @@ class StallTest {
     assertThat(stall(15, 23, 20, 17)).as("too few gaps").isEmpty();
     assertThat(stall(15, 22, 21, 20, 19, 18, 17)).as("one burst of deployments").isEmpty();
     assertThat(stall(1, 35, 32, 29, 26, 21, 17)).as("a quiet service has just merged").isEmpty();
-    assertThat(stall(4, 9, 8, 7, 6, 5, 4)).as("a long weekend").isEmpty();
+    assertThat(stall(4, 19, 18, 17, 16, 15, 14, 13, 12, 11, 10, 9, 8, 7, 6, 5, 4))
+        .as("a long weekend")
+        .isEmpty();
   }
 
   @Test
   void anOldStallHasItsYear() {
-    assertThat(stall(15, 405, 404, 403, 402, 401, 400).orElseThrow().sentences().text())
+    assertThat(stall(15, 415, 412, 409, 406, 403, 400).orElseThrow().sentences().text())
         .startsWith("Since 18 November 2025, ");
   }
 

@@ -66,7 +66,7 @@ class FindingsIT {
       List<String> findings = findings("acme", now, "subject, kind, metric, since, stage, detail");
       assertThat(findings.get(0))
           .matches("payments \\| shift \\| lead-time \\| 2026-10-(04|05|11|12|18|19) .* pickup .*")
-          .contains("its main reviewer stopped, and one person now gives");
+          .contains("its main reviewer stopped reviewing, and one person now gives");
       assertThat(findings.get(1)).startsWith("warehouse | stall");
       assertThat(findings)
           .filteredOn(finding -> finding.contains("| shift |"))
