@@ -62,7 +62,9 @@ class PanelsTest {
                 assertThat(TABLE.matcher(sql).results().map(found -> found.group(1)))
                     .as(sql)
                     .isNotEmpty()
-                    .allMatch(table -> table.matches("(v|internal)_.+")));
+                    .allMatch(
+                        table ->
+                            table.matches("(v|internal)_.+") || sql.contains(table + " AS (")));
   }
 
   @Test

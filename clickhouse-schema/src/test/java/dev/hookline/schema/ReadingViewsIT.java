@@ -260,7 +260,7 @@ class ReadingViewsIT {
               words
                   .get(0)
                   .matches(
-                      "v_review_queue|internal_(dora_(changes|deployments|groups)|ignored_reviews|live_comments|longest_jobs|silent_clones)"));
+                      "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs|silent_clones)"));
     }
   }
 }

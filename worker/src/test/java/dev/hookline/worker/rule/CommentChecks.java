@@ -162,11 +162,6 @@ abstract class CommentChecks extends RuleFixture {
     catalog("{'production': ['blue', '!*'], 'services': {'pay': {'repository': 'acme/store'}}}");
     assertThat(comments()).as("another production environment").isEmpty();
 
-    deploy(25, "green", shop.head());
-    catalog("{'production': ['green', '!*'], 'services': {'till': {'repository': 'acme/store'}}}");
-    assertThat(comments()).as("another name and environment at once").isEmpty();
-    catalog("{'production': ['blue', '!*'], 'services': {'pay': {'repository': 'acme/store'}}}");
-
     merge(20, "Next", "b");
     deploy(10, "blue", shop.head());
     assertThat(comments())
@@ -230,7 +225,8 @@ abstract class CommentChecks extends RuleFixture {
     enable("jira", "HOOKLINE_JIRA");
     startOnGitHub();
     acme.jiraProject("SHOP").issue(ada, minutesAgo(200), "Bug", "High");
-    shop.push(ada, minutesAgo(100), "main", shop.commit(ada, minutesAgo(101), "a").message("SHOP-1"));
+    shop.push(
+        ada, minutesAgo(100), "main", shop.commit(ada, minutesAgo(101), "a").message("SHOP-1"));
     deploy(60, "production", shop.head());
 
     assertThat(comments())

@@ -105,7 +105,7 @@ class PanelsOfHistoryIT {
     }
     for (Explanation explanation : Panels.explanations().values()) {
       assertThat(database.read(explanation.totalSql(), nobody))
-          .containsExactly(List.of("-", "-", "-", "0", "{}"));
+          .containsExactly(List.of("-", "-", "-", "0", "{}", "-"));
     }
   }
 
@@ -176,9 +176,10 @@ class PanelsOfHistoryIT {
             .read(sql, with(with(ALL, "from", "2026-02-01 00:00:00"), "to", "2026-02-15 00:00:00"))
             .get(0);
 
+    // The last column is the day of the last deployment, which is the same in every row.
     assertThat(late.get(late.size() - 1))
         .startsWith("before")
-        .endsWith(early.subList(1, early.size()).toArray(String[]::new));
+        .containsSequence(early.subList(1, early.size() - 1));
     assertThat(database.run("SELECT toUnixTimestamp(toStartOfHour(min(event_time))) FROM v_events"))
         .containsExactly(early.get(12));
   }

@@ -81,6 +81,15 @@ class PanelsIT {
                   {"subject_kind": "team", "subject": "s9", "metric": "lead-time", "verdict": "no shift"}]}
       """;
 
+  /** Each account has one open bug. */
+  private static final String BUGS =
+      """
+      INSERT INTO fact_issues (org, row_id, source, assignee_id, is_bug, priority, created_at)
+      SELECT org, cityHash64(source, account_id), source, account_id, true,
+          if(source = 'github', 'High', NULL), '2026-01-01'
+      FROM v_accounts WHERE org = 'acme'
+      """;
+
   private static ClickHouseClient client;
   private static PanelReader reader;
 
@@ -93,7 +102,8 @@ class PanelsIT {
         .applyCatalog("acme", SimulatedDatabase.CATALOG)
         .reportDeployment("calm", END.minusSeconds(3_600))
         .computeFacts();
-    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, FINDINGS).forEach(sql -> client.text(sql, "TSV"));
+    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, FINDINGS)
+        .forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
 

@@ -72,6 +72,7 @@ final class SearchedHistory {
   /** Coding takes five hours on a Friday. The review comes early on Monday. */
   private void waitOverAWeekend() {
     SimulatedRepository labels = team.repository("labels");
+    labels.issue(ada, hour(-60), "Bug"); // It takes the number 1, which other tests search for.
     SimulatedCommit commit = labels.commit(ada, hour(-54), "a").message("Print parcel labels");
     SimulatedPullRequest request = labels.pullRequest(ada, hour(-49), "parcels", commit);
     request.review(team.user("bob"), hour(1), "approved");

@@ -203,8 +203,8 @@ class AssumptionsIT {
       delimiter = '|',
       textBlock =
           """
-          office | 6 | 4  | 8  | {days: [sun, mon, tue, wed, thu], from: "09:30", to: "17:30", timezone: Asia/Kolkata}
-          night  | 6 | 16 | 8  | {days: [sun, mon, tue, wed, thu], from: "21:30", to: "05:30", timezone: Asia/Kolkata}
+          office | 6 | 4  | 8  | {days: [mon, tue, wed, thu, sun], from: "09:30", to: "17:30", timezone: Asia/Kolkata}
+          night  | 6 | 16 | 8  | {days: [mon, tue, wed, thu, sun], from: "21:30", to: "05:30", timezone: Asia/Kolkata}
           global | 6 | 0  | 20 |
           tiny   | 2 | 4  | 8  |
           """)
