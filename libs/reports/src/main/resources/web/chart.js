@@ -3,6 +3,7 @@ import { capitalized, element, folded } from "./dom.js";
 import { linkedText } from "./table.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
+const PHONE = matchMedia("(max-width: 580px)");
 const TIME_UNITS = [
   [86_400, " d"],
   [3_600, " h"],
@@ -199,6 +200,16 @@ function lineSeries(common, symbol, running) {
   return [line, { ...line, data: [...start, last], lineStyle: { type: [3, 3], opacity: 0.7 } }];
 }
 
+/** Returns which labels the x axis shows, and how: those of some periods, or all names. */
+function labelLayout({ columns, rows }) {
+  if (columns[0].name === "period_start") {
+    // Labels are counted from the end, so that the running period always has a label.
+    return { interval: (row) => (rows.length - 1 - row) % Math.ceil(rows.length / 5) === 0 };
+  }
+  const rotate = PHONE.matches || rows.length > 4 ? 30 : 0;
+  return { interval: 0, rotate, width: 90, overflow: "truncate" };
+}
+
 function options(panel, table, timeUnit) {
   const { columns, rows } = table;
   const scales = { SECONDS: timeUnit, WORKING_SECONDS: [3600, " h"], SHARE: [0.01, " %"] };
@@ -206,8 +217,7 @@ function options(panel, table, timeUnit) {
   const isRunning = (row) =>
     table.running && columns[0].name === "period_start" && row === rows.length - 1;
   const running = isRunning(rows.length - 1);
-  // Labels are counted from the end, so that the running period always has a label.
-  const hasLabel = (row) => (rows.length - 1 - row) % Math.ceil(rows.length / 5) === 0;
+  const hasTwoLegendRows = PHONE.matches && columns.length > 4;
   const text = { color: colour("muted") };
   const line = { lineStyle: { color: colour("line") } };
   return {
@@ -217,12 +227,12 @@ function options(panel, table, timeUnit) {
       left: 4,
       right: 10,
       top: unit ? 12 : 28,
-      bottom: 60,
+      bottom: hasTwoLegendRows ? 78 : 60,
       outerBounds: { left: 0, right: 0, top: 0, bottom: 24 },
     },
     legend: {
       show: columns.length > 2 || columns[1].label !== panel.unit,
-      type: "scroll",
+      type: hasTwoLegendRows ? "plain" : "scroll",
       bottom: 2,
       padding: 0,
       icon: "roundRect",
@@ -244,11 +254,7 @@ function options(panel, table, timeUnit) {
       data: rows.map(
         ([cell], row) => `${axisText(columns[0], cell.text)}${isRunning(row) ? "\nso far" : ""}`,
       ),
-      axisLabel: {
-        ...text,
-        lineHeight: 14,
-        interval: columns[0].name === "period_start" ? hasLabel : "auto",
-      },
+      axisLabel: { ...text, lineHeight: 14, ...labelLayout(table) },
     },
     yAxis: {
       name: unit ? "" : panel.unit,

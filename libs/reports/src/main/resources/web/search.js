@@ -124,14 +124,16 @@ function time(iso) {
 }
 
 /** Formats seconds as the API does, such as "2 d 3 h". */
-function duration(seconds) {
+function duration(exactSeconds) {
+  if (exactSeconds < 60) return `${exactSeconds} s`;
+  const step = exactSeconds < 86_400 ? 60 : 3_600;
+  const seconds = Math.round(exactSeconds / step) * step;
   const units = [
     [86_400, "d"],
     [3_600, "h"],
     [60, "min"],
-    [1, "s"],
   ];
-  const i = units.findIndex(([size]) => seconds >= size || size === 1);
+  const i = units.findIndex(([size]) => seconds >= size);
   const rest = i < 2 && Math.floor((seconds % units[i][0]) / units[i + 1][0]);
   return `${Math.floor(seconds / units[i][0])} ${units[i][1]}${rest ? ` ${rest} ${units[i + 1][1]}` : ""}`;
 }
