@@ -67,10 +67,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
             () -> {
               try (InputStream json = console.resolve("/api/alerts").toURL().openStream()) {
                 JsonNode rules = new ObjectMapper().readTree(json).path("rules");
-                assertThat(rules.findValuesAsText("state"))
-                    .as(rules.toString())
-                    .isNotEmpty()
-                    .containsOnly("running");
+                assertThat(rules).isNotEmpty().allSatisfy(AlertsChecks::assertState);
               }
             });
     if (Browser.isInstalled()) {
@@ -81,6 +78,14 @@ record AlertsChecks(Path home, AlertsDemo demo) {
         assertThat(browser.takeErrors()).isEmpty();
       }
     }
+  }
+
+  /** The digest and the comments are off, because their own destinations have no URL here. */
+  private static void assertState(JsonNode rule) {
+    boolean isOff = rule.path("rule").asText().matches("weekly-digest|live-on-.+");
+    assertThat(rule.path("state").asText())
+        .as(rule.toString())
+        .isEqualTo(isOff ? "off" : "running");
   }
 
   private CommandRun run(String... arguments) {
