@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.Migration;
@@ -111,10 +112,22 @@ class UpgradeIT {
     JsonNode audit = stack.runAudit().json();
     assertThat(audit.get("settled").asBoolean()).isTrue();
     assertThat(audit.get("examples").findValuesAsText("detail"))
-        .allSatisfy(detail -> assertThat(detail).contains("has a row that event"));
+        .allSatisfy(
+            detail ->
+                assertThat(detail).containsAnyOf("has a row that event", "'review_requested'"));
+    // 0.1.0 stored a request for a review as "updated". The rebuild may change only that action.
+    Sql changes =
+        Sql.of(
+            """
+            SELECT DISTINCT pull_request_id, at, replaceOne(action, 'review_requested', 'updated'), head_sha
+            FROM pull_request_changes FINAL ORDER BY ALL""");
+    String oldChanges = stack.installation.requireWriter().text(changes, "TSV");
 
     CommandRun rebuild = stack.run("rebuild");
     assertThat(rebuild.exitCode()).as("%s", rebuild).isZero();
+    assertThat(stack.installation.requireWriter().text(changes, "TSV"))
+        .isNotEmpty()
+        .isEqualTo(oldChanges);
   }
 
   /** Compares the views with the sender's history, which the audit does not know. */
