@@ -8,6 +8,11 @@ github:
   token: "${HOOKLINE_GITHUB_TOKEN:-}"
   appId: "${HOOKLINE_GITHUB_APP_ID:-}"
   appKey: "${HOOKLINE_GITHUB_APP_KEY:-}"
+gitlab:
+  # for a self-managed server: https://HOST
+  url: "${HOOKLINE_GITLAB_URL:-}"
+  group: "${HOOKLINE_GITLAB_GROUP:-}"
+  token: "${HOOKLINE_GITLAB_TOKEN:-}"
 jira:
   url: "${HOOKLINE_JIRA_URL:-}"
   # only for Cloud: the mail address of the token's owner

@@ -23,34 +23,40 @@ final class ApiOptions {
       description = "Addresses and tokens. Default: conf/apis.yaml, which reads the environment.")
   private Optional<Path> file = Optional.empty();
 
-  ApiConfig load(CliContext context) {
+  /** Without credentials for the source, those of {@code hookline connect} are used. */
+  ApiConfig load(CliContext context, String source) {
     try {
       ApiConfig config =
           Settings.load(
               file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
-      return withConnection(config, ConnectionStore.in(context.home()));
+      // An import from Jira takes the organisation of the connected GitHub.
+      String connected = source.equals("gitlab") ? source : "github";
+      return withConnection(config, ConnectionStore.in(context.home()), connected);
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
-  /** Without credentials for GitHub, those of {@code hookline connect github} are used. */
-  private ApiConfig withConnection(ApiConfig config, ConnectionStore store) {
+  private ApiConfig withConnection(ApiConfig config, ConnectionStore store, String source) {
     Optional<String> name = org.or(config::org);
     List<ConnectionStore.Key> keys =
         store.keys().stream()
-            .filter(
-                key -> key.source().equals("github") && key.org().equals(name.orElse(key.org())))
+            .filter(key -> key.source().equals(source) && key.org().equals(name.orElse(key.org())))
             .toList();
-    if (keys.size() != 1
-        || config.github().token().isPresent()
-        || config.github().appId().isPresent()) {
+    if (keys.size() != 1) {
       return config;
     }
-    return new ApiConfig(
-        Optional.of(keys.get(0).org()),
-        store.read(keys.get(0), "api", ApiConfig.GitHub.class).orElse(config.github()),
-        config.jira());
+    ConnectionStore.Key key = keys.get(0);
+    ApiConfig.GitHub github = config.github();
+    ApiConfig.GitLab gitlab = config.gitlab();
+    if (source.equals("github") && github.token().isEmpty() && github.appId().isEmpty()) {
+      github = store.read(key, "api", ApiConfig.GitHub.class).orElse(github);
+    } else if (source.equals("gitlab") && gitlab.token().isEmpty()) {
+      gitlab = store.read(key, "api", ApiConfig.GitLab.class).orElse(gitlab);
+    } else {
+      return config;
+    }
+    return new ApiConfig(Optional.of(key.org()), github, gitlab, config.jira());
   }
 
   String org(ApiConfig config) {
@@ -64,7 +70,7 @@ final class ApiOptions {
       throw HooklineException.error(
           "--org must be 1 to 64 of a-z, 0-9, _ and -; got '"
               + name
-              + "'. For another name at GitHub set HOOKLINE_GITHUB_OWNER");
+              + "'. For another name at the provider set HOOKLINE_GITHUB_OWNER or HOOKLINE_GITLAB_GROUP");
     }
     return name;
   }

@@ -98,7 +98,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Terminal terminal = context.terminal(json);
-    ApiConfig config = options.load(context);
+    ApiConfig config = options.load(context, source);
     String org = options.org(config);
     Installation installation = installationOption.load(context);
     ImportPlan plan = plan(config, org, terminal);

@@ -57,7 +57,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     }
 
     Terminal terminal = context.terminal(false);
-    ApiConfig config = options.load(context);
+    ApiConfig config = options.load(context, source);
     String org = options.org(config);
     GitHubApi api = new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log);
     ClickHouseClient writer = installationOption.load(context).requireWriter();

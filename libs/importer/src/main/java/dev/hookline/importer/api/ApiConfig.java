@@ -12,9 +12,10 @@ import java.util.Optional;
  *
  * @param org the organisation in Hookline, unless a command names one
  * @param github the GitHub API settings, used by import and reconcile
+ * @param gitlab the GitLab API settings, used by import and reconcile
  * @param jira the Jira API settings, used by import
  */
-public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
+public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira jira) {
 
   /**
    * GitHub, with a token or as an App.
@@ -36,6 +37,24 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
       if (appId.isPresent() != appKey.isPresent()) {
         throw new SettingException(
             appId.isEmpty() ? "appId" : "appKey", "is missing; an App needs appId and appKey");
+      }
+      validateToken(token);
+    }
+  }
+
+  /**
+   * GitLab.com or a self-managed GitLab.
+   *
+   * @param url the server's address, without {@code /api/v4}
+   * @param group the group's full path, such as {@code acme/platform}; empty: as in Hookline
+   * @param token a personal or group access token with the scope {@code read_api}
+   */
+  public record GitLab(
+      @Setting("https://gitlab.com") URI url, Optional<String> group, Optional<Secret> token) {
+    /** Validates the form of the address and the token. */
+    public GitLab {
+      if (url.toString().contains("/api/v4")) {
+        throw new SettingException("url", "must be the server's address; leave out /api/v4");
       }
       validateToken(token);
     }

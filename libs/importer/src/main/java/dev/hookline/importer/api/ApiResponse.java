@@ -58,11 +58,11 @@ record ApiResponse(int status, Map<String, String> headers, JsonNode body) {
 
   /** Returns how long to wait before the next request, if the provider says so. */
   Optional<Duration> retryAfter(Instant now) {
-    boolean exhausted = number("x-ratelimit-remaining").equals(Optional.of(0L));
+    boolean exhausted = rateLimit("remaining").equals(Optional.of(0L));
     return number("retry-after")
         .or(
             () ->
-                number("x-ratelimit-reset")
+                rateLimit("reset")
                     .filter(reset -> exhausted)
                     .map(reset -> reset - now.getEpochSecond() + 1))
         .map(seconds -> Duration.ofSeconds(Math.max(1, seconds)));
@@ -101,6 +101,11 @@ record ApiResponse(int status, Map<String, String> headers, JsonNode body) {
 
   private String errorType() {
     return body.at("/errors/0/type").asText();
+  }
+
+  /** GitLab's headers lack the prefix of GitHub's. */
+  private Optional<Long> rateLimit(String name) {
+    return number("x-ratelimit-" + name).or(() -> number("ratelimit-" + name));
   }
 
   private Optional<Long> number(String name) {
