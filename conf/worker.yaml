@@ -34,6 +34,9 @@ imports:
   interval: "${HOOKLINE_IMPORT_INTERVAL:-1h}"
   # With a token in apis.yaml: the GitHub webhook secret of its organisation, which signs the fetched parents of commits.
   secret: "${HOOKLINE_IMPORT_SECRET:-}"
+reconcile:
+  # With a GitLab token in apis.yaml: the token of its webhooks, which signs recovered deliveries.
+  gitlabSecret: "${HOOKLINE_RECONCILE_GITLAB_SECRET:-}"
 destinations:
   # The shipped alerts go here. Without a URL they are off.
   team:

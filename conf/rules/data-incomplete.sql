@@ -9,7 +9,7 @@ SELECT
     toString(toDate(delivered_at)) AS cause,
     min(delivered_at) AS at,
     org,
-    concat('hook ', hook, ' misses ', toString(count()), ' of its deliveries. Run hookline reconcile github.') AS problem
+    concat('hook ', hook, ' misses ', toString(count()), ' of its deliveries. Run hookline reconcile ', source, '.') AS problem
 FROM v_missed_deliveries
 -- Reconciliation usually recovers them within its next runs.
 WHERE org = {org:String} AND NOT arrived AND delivered_at < now() - INTERVAL 1 HOUR

@@ -1,20 +1,16 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.Importer;
+import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.provider.gitlab.GitLabProvider;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,36 +26,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the tasks of each connected GitHub: its import, the fetch of real parents, and reconcile if
- * it has a webhook. They start, restart and stop as the connection's file appears, changes and
- * disappears.
+ * Runs the tasks of each connected GitHub and GitLab: its import, the fetch of real parents, and
+ * reconcile if it has a webhook. They start, restart and stop as the connection's file appears,
+ * changes and disappears.
  */
 final class ConnectionTasks implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionTasks.class);
-  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
   private record Running(Instant writtenAt, List<TaskRunner> runners) {}
 
   private final WorkerConfig config;
   private final ConnectionStore store;
-  private final Optional<OutboxDatabase> outbox;
+  private final JobWait job;
   private final Map<ConnectionStore.Key, Running> running = new ConcurrentHashMap<>();
   private String warning = "";
 
   ConnectionTasks(WorkerConfig config, ConnectionStore store, Optional<OutboxDatabase> outbox) {
     this.config = config;
     this.store = store;
-    this.outbox = outbox;
+    this.job = new AcceptedEventsWait(config, outbox);
   }
 
   @Override
   public void runOnce() {
     List<ConnectionStore.Key> keys =
-        store.keys().stream().filter(key -> key.source().equals(GitHubProvider.NAME)).toList();
+        store.keys().stream()
+            .filter(
+                key ->
+                    key.source().equals(GitHubProvider.NAME)
+                        || key.source().equals(GitLabProvider.NAME))
+            .toList();
     for (ConnectionStore.Key key : List.copyOf(running.keySet())) {
       if (!keys.contains(key) || !store.writtenAt(key).equals(running.get(key).writtenAt())) {
         running.remove(key).runners().forEach(TaskRunner::close);
@@ -78,6 +78,9 @@ final class ConnectionTasks implements PeriodicTask {
   private Running start(ConnectionStore.Key key) {
     Instant writtenAt = store.writtenAt(key);
     ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
+    if (key.source().equals(GitLabProvider.NAME)) {
+      return new Running(writtenAt, startGitLab(key, webhook));
+    }
     ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
     List<TaskRunner> runners = new ArrayList<>();
     runners.add(
@@ -96,11 +99,28 @@ final class ConnectionTasks implements PeriodicTask {
       runners.add(
           new TaskRunner(
               "reconcile-" + key.org(),
-              () -> new ReconcileTask(config, key.org(), github, List.of()),
+              () -> ReconcileTask.ofGitHub(config, key.org(), github, List.of()),
               config.reconcile().interval(),
               Duration.ZERO));
     }
     return new Running(writtenAt, runners);
+  }
+
+  /** A GitLab that was connected without an access token has no tasks. */
+  private List<TaskRunner> startGitLab(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
+    Optional<ApiConfig.GitLab> gitlab = store.read(key, "api", ApiConfig.GitLab.class);
+    List<TaskRunner> runners = new ArrayList<>();
+    if (gitlab.isPresent() && webhook.url().isPresent()) {
+      runners.add(
+          new TaskRunner(
+              "reconcile-gitlab-" + key.org(),
+              () ->
+                  ReconcileTask.ofGitLab(
+                      config, key.org(), gitlab.get(), webhook.secrets().get(0), job),
+              config.reconcile().interval(),
+              Duration.ZERO));
+    }
+    return runners;
   }
 
   private PeriodicTask importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
@@ -112,7 +132,7 @@ final class ConnectionTasks implements PeriodicTask {
         new Importer(
             key.org(), writer, gateway, store.file(key, "journal"), LOG::warn, progressLog());
     return new ImportTask(
-        store, key, importer, this::awaitJob, config.imports().interval(), Clock.systemUTC());
+        store, key, importer, job, config.imports().interval(), Clock.systemUTC());
   }
 
   /** An import reports each event that it sends, which is too much for the log. */
@@ -124,20 +144,6 @@ final class ConnectionTasks implements PeriodicTask {
         LOG.info(line);
       }
     };
-  }
-
-  private void awaitJob() throws InterruptedException {
-    if (outbox.isPresent() && new Outbox(outbox.get()).hasEvents()) {
-      throw HooklineException.error(
-          "accepted events still wait for Kafka; see 'hookline outbox list --to webhook-events'");
-    }
-    try (WebhookLog log = new WebhookLog(config.kafka())) {
-      JobProgress job = JobProgress.of(log, new FlinkClient(config.flink()));
-      CatchUp catchUp = new CatchUp(job, log.now(), Sleeper.SYSTEM);
-      if (!catchUp.await(CATCH_UP_TIMEOUT)) {
-        throw HooklineException.error("the job is behind, " + catchUp.reason());
-      }
-    }
   }
 
   Stream<TaskRunner> runners() {

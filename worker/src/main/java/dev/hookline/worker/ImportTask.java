@@ -6,6 +6,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.ImportCheckpoint;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
+import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.importer.github.GitHubImport;
@@ -36,11 +37,6 @@ final class ImportTask implements PeriodicTask {
    * of the past, such as a ping, would leave the last days to a reconcile that never runs.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
-
-  /** Waits until every accepted event is a row. Otherwise an import would send it again. */
-  interface JobWait {
-    void await() throws InterruptedException;
-  }
 
   private final ConnectionStore store;
   private final ConnectionStore.Key key;

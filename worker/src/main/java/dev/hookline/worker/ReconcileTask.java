@@ -3,44 +3,61 @@ package dev.hookline.worker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.importer.GatewaySender;
+import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.GitLabApi;
+import dev.hookline.importer.reconcile.GitLabReconciler;
 import dev.hookline.importer.reconcile.Reconciler;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what {@code hookline reconcile github} does, for one organisation. */
+/** Does what {@code hookline reconcile} does, for one organisation. */
 final class ReconcileTask implements PeriodicTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileTask.class);
 
-  private final String org;
-  private final GitHubApi api;
-  private final ClickHouseClient writer;
-  private final List<String> repositories;
+  private interface Run {
+    Reconciler.Result reconcile() throws InterruptedException;
+  }
+
+  private final Run run;
   private String warning = "";
 
-  ReconcileTask(
-      WorkerConfig config, String org, ApiConfig.GitHub github, List<String> repositories) {
-    this.org = org;
+  private ReconcileTask(String org, Run run) {
     if (!EventIdentity.isOrg(org)) {
       throw HooklineException.error(
           "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
     }
-    api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
-    writer = config.requireWriter();
-    this.repositories = repositories;
+    this.run = run;
+  }
+
+  static ReconcileTask ofGitHub(
+      WorkerConfig config, String org, ApiConfig.GitHub github, List<String> repositories) {
+    GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+    ClickHouseClient writer = config.requireWriter();
+    return new ReconcileTask(
+        org, () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories));
+  }
+
+  static ReconcileTask ofGitLab(
+      WorkerConfig config, String org, ApiConfig.GitLab gitlab, Secret secret, JobWait job) {
+    GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
+    ClickHouseClient writer = config.requireWriter();
+    GatewaySender gateway =
+        new GatewaySender(config.imports().gateway(), secret, Sleeper.SYSTEM, LOG::info);
+    return new ReconcileTask(
+        org, () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job));
   }
 
   @Override
-  public void runOnce() {
-    Reconciler.Result result = new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
-    LOG.info(
-        "compared {} deliveries, requested {} redeliveries",
-        result.compared(),
-        result.redelivered());
+  public void runOnce() throws InterruptedException {
+    Reconciler.Result result = run.reconcile();
+    LOG.info("compared {} deliveries, {} redeliveries", result.compared(), result.redelivered());
     result.problems().forEach(LOG::warn);
     warning = result.problems().stream().findFirst().orElse("");
   }

@@ -1,6 +1,7 @@
 package dev.hookline.worker;
 
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.api.ApiConfig;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
  *       Kafka, for events that the gateway accepted during an outage.
  *   <li>{@code retention} deletes old payloads ({@link PayloadRetention}).
  *   <li>{@code cleanup} deletes old messages.
- *   <li>{@code reconcile} requests redelivery of what never arrived from GitHub ({@link
+ *   <li>{@code reconcile} and {@code reconcile-gitlab} recover what never arrived ({@link
  *       ReconcileTask}).
  *   <li>{@code parents} replaces guesses by the real parents of commits ({@link ParentsTask}).
  *   <li>{@code connections} runs {@code import-<org>}, {@code parents-<org>} and {@code
@@ -100,6 +101,22 @@ public final class Worker implements AutoCloseable {
     connections.ifPresent(
         tasks -> start("connections", () -> tasks, ConnectionTasks.POLL_INTERVAL));
     startReconcile(config, apis);
+    if (apis.gitlab().token().isPresent()) {
+      startGitLabReconcile(config, apis);
+    }
+  }
+
+  private void startGitLabReconcile(WorkerConfig config, ApiConfig apis) {
+    Optional<Secret> secret = config.reconcile().gitlabSecret();
+    if (apis.org().isEmpty() || secret.isEmpty()) {
+      reportOff("reconcile-gitlab", "HOOKLINE_ORG or reconcile.gitlabSecret is not set");
+      return;
+    }
+    AcceptedEventsWait job = new AcceptedEventsWait(config, database);
+    start(
+        "reconcile-gitlab",
+        () -> ReconcileTask.ofGitLab(config, apis.org().get(), apis.gitlab(), secret.get(), job),
+        config.reconcile().interval());
   }
 
   private void startReconcile(WorkerConfig config, ApiConfig apis) {
@@ -111,7 +128,7 @@ public final class Worker implements AutoCloseable {
       List<String> repositories = config.reconcile().repositories();
       start(
           "reconcile",
-          () -> new ReconcileTask(config, apis.org().get(), apis.github(), repositories),
+          () -> ReconcileTask.ofGitHub(config, apis.org().get(), apis.github(), repositories),
           config.reconcile().interval());
       startParents(config, apis.org().get(), apis.github());
     }

@@ -95,11 +95,14 @@ public record WorkerConfig(
    * @param apis the file with the organisation and its token, relative to the settings file
    * @param interval between two runs
    * @param repositories those with hooks of their own; by default all, if there is no other hook
+   * @param gitlabSecret the GitLab webhook token of the organisation in {@code apis.yaml}; it signs
+   *     recovered deliveries
    */
   public record Reconcile(
       @Setting("apis.yaml") Path apis,
       @Setting(value = "10min", min = "1s", max = "24h") Duration interval,
-      List<String> repositories) {}
+      List<String> repositories,
+      Optional<Secret> gitlabSecret) {}
 
   /**
    * The scheduled import of each connected GitHub, and the fetch of real parents.

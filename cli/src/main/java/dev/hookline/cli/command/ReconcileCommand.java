@@ -3,12 +3,17 @@ package dev.hookline.cli.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Secret;
+import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.GitLabApi;
+import dev.hookline.importer.reconcile.GitLabReconciler;
 import dev.hookline.importer.reconcile.HookCompleteness;
 import dev.hookline.importer.reconcile.Reconciler;
 import java.util.ArrayList;
@@ -22,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline reconcile}. */
 @Command(
     name = "reconcile",
-    description = "Find the deliveries that never arrived, and have GitHub send them again.",
+    description = "Find the deliveries that never arrived, and have them sent again.",
     footer = {
       "",
       "The worker does this every 10 minutes. Exit code 1 if a hook has a problem that a redelivery cannot fix."
@@ -35,7 +40,7 @@ public final class ReconcileCommand implements Callable<Integer> {
   @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
-  @Parameters(paramLabel = "SOURCE", description = "github.")
+  @Parameters(paramLabel = "SOURCE", description = "github or gitlab.")
   private String source;
 
   @Option(
@@ -51,29 +56,57 @@ public final class ReconcileCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
-    if (!source.equals("github")) {
-      throw HooklineException.error("SOURCE must be github; got '" + source + "'");
+  public Integer call() throws InterruptedException {
+    if (!List.of("github", "gitlab").contains(source)) {
+      throw HooklineException.error("SOURCE must be github or gitlab; got '" + source + "'");
     }
 
     Terminal terminal = context.terminal(false);
     ApiConfig config = options.load(context, source);
     String org = options.org(config);
-    GitHubApi api = new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log);
-    ClickHouseClient writer = installationOption.load(context).requireWriter();
+    Installation installation = installationOption.load(context);
+    ClickHouseClient writer = installation.requireWriter();
 
-    Reconciler.Result result;
-    try (Progress progress = terminal.progress("reconcile")) {
-      progress.setStep("querying GitHub");
-      result = new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
-    }
+    Reconciler.Result result =
+        source.equals("github")
+            ? reconcileGitHub(config.github(), org, writer, terminal)
+            : reconcileGitLab(config.gitlab(), org, installation, terminal);
     terminal.print(
-        "compared %s deliveries, asked for %s redeliveries"
-            .formatted(result.compared(), result.redelivered()));
+        "compared %s deliveries, %s %s redeliveries"
+            .formatted(
+                result.compared(),
+                source.equals("github") ? "asked for" : "sent",
+                result.redelivered()));
     HookCompleteness.read(writer).stream()
-        .filter(hook -> hook.org().equals(org))
+        .filter(hook -> hook.org().equals(org) && hook.source().equals(source))
         .forEach(hook -> terminal.print(hook.text()));
     result.problems().forEach(terminal::log);
     return result.problems().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  private Reconciler.Result reconcileGitHub(
+      ApiConfig.GitHub github, String org, ClickHouseClient writer, Terminal terminal) {
+    GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, terminal::log);
+    try (Progress progress = terminal.progress("reconcile")) {
+      progress.setStep("querying GitHub");
+      return new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
+    }
+  }
+
+  private Reconciler.Result reconcileGitLab(
+      ApiConfig.GitLab gitlab, String org, Installation installation, Terminal terminal)
+      throws InterruptedException {
+    GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, terminal::log);
+    Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
+    GatewaySender gateway =
+        new GatewaySender(installation.gateway(), secret, Sleeper.SYSTEM, terminal::log);
+    terminal.log("querying GitLab; the first run reads 7 days of deliveries");
+    Reconciler.Result result =
+        new GitLabReconciler(api, org, installation.requireWriter(), gateway::offer)
+            .run(repositories, () -> ImportCommand.awaitJob(installation, terminal));
+    if (result.redelivered() > 0) {
+      ImportCommand.awaitJob(installation, terminal);
+    }
+    return result;
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.cli.connect;
 
 import static dev.hookline.importer.Payloads.object;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationOption;
@@ -64,6 +65,11 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
     return ConnectionStore.newSecret();
   }
 
+  /** Returns the sections to store beside the webhook's. */
+  ObjectNode sections(CliContext context, Connection connection) {
+    return object();
+  }
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     ConnectionStore.Key key = new ConnectionStore.Key(org, source);
@@ -72,7 +78,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
       List<Secret> secrets = secrets(connection.secrets());
       if (!secrets.isEmpty()) {
         validate(secrets);
-        connection.save(secrets, address, object());
+        connection.save(secrets, address, sections(context, connection));
         connection.activate();
       }
       Terminal terminal = connection.terminal();
@@ -114,7 +120,10 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
     }
   }
 
-  @Command(name = "gitlab", description = "Generate the token of a GitLab webhook.")
+  @Command(
+      name = "gitlab",
+      description =
+          "Generate the token of a GitLab webhook. With HOOKLINE_GITLAB_TOKEN, also import and reconcile.")
   static final class GitLab extends ConnectSecretCommand {
     GitLab(CliContext context) {
       super(
@@ -128,8 +137,12 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
             Trigger  push (all branches), tag push, comments, issues, merge request, job, pipeline,
                      deployment and releases events
           Pipeline events contain the values of pipeline variables, and Hookline stores them.
-          GitLab never retries a delivery. 'hookline import git' reads the history of a clone.
           """);
+    }
+
+    @Override
+    ObjectNode sections(CliContext context, Connection connection) {
+      return new GitLabAccess(context, connection).sections();
     }
 
     /** This form serves as a signing token and as a secret token. */

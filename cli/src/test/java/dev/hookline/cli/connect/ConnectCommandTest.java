@@ -13,6 +13,7 @@ import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubAppApi;
 import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.fake.GitHubManifests;
+import dev.hookline.importer.fake.GitLabHooks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +45,10 @@ class ConnectCommandTest {
   @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
   @AutoClose private final GitHubManifests github = new GitHubManifests(api, 0);
   private final AppManifest manifest = new AppManifest(github.url(), "acme", false, NOWHERE + "/x");
+  private final Map<String, String> environment =
+      new HashMap<>(
+          Map.of(
+              "HOOKLINE_ADMIN", NOWHERE, "HOOKLINE_INSTALLATION", Installations.FILE.toString()));
   @TempDir private Path home;
 
   ConnectCommandTest() throws GeneralSecurityException {}
@@ -162,6 +168,24 @@ class ConnectCommandTest {
     return new DeliveryCheck(app, "URL", ids -> stored, api, line -> {});
   }
 
+  @Test
+  void onlyAWorkingGitLabTokenIsStoredAndASecondRunKeepsIt() throws IOException {
+    try (GitLabHooks gitlab = new GitLabHooks(api)) {
+      environment.put("HOOKLINE_GITLAB_URL", gitlab.url());
+      environment.put("HOOKLINE_GITLAB_TOKEN", FakeApiServer.TOKEN);
+      assertThat(connect("gitlab", "acme").out()).contains("sees 200 projects");
+      environment.put("HOOKLINE_GITLAB_TOKEN", "wrong");
+      assertThat(connect("gitlab", "acme").err()).contains("401");
+      environment.put("HOOKLINE_GITLAB_URL", NOWHERE);
+      assertThat(connect("gitlab", "acme").err()).contains("is connected to " + gitlab.url());
+    }
+    environment.remove("HOOKLINE_GITLAB_TOKEN");
+    assertThat(connect("gitlab", "acme").exitCode()).isEqualTo(ExitCode.OK);
+    assertThat(store().file(new ConnectionStore.Key("acme", "gitlab"), "yaml"))
+        .content()
+        .contains(FakeApiServer.TOKEN);
+  }
+
   /** As after a command that died while the browser was at GitHub. */
   private CommandRun createApp() throws Exception {
     try (ManifestServer server = new ManifestServer(manifest, 0, code -> code)) {
@@ -173,7 +197,7 @@ class ConnectCommandTest {
   private CommandRun connect(String... arguments) {
     return CommandRun.of(
         home,
-        Map.of("HOOKLINE_ADMIN", NOWHERE, "HOOKLINE_INSTALLATION", Installations.FILE.toString()),
+        environment,
         Stream.concat(Stream.of("connect"), Stream.of(arguments)).toArray(String[]::new));
   }
 

@@ -10,6 +10,7 @@ import dev.hookline.config.Secret;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -29,11 +30,20 @@ public record GatewaySender(URI gateway, Secret secret, Sleeper sleeper, Consume
 
   @Override
   public void accept(OutgoingDelivery delivery) {
+    deliver(delivery, Set.of());
+  }
+
+  /** Sends as {@link #accept} does, but returns false if the body is invalid or too large. */
+  public boolean offer(OutgoingDelivery delivery) {
+    return deliver(delivery, Set.of(400, 413)).isAcknowledged();
+  }
+
+  private DeliveryResponse deliver(OutgoingDelivery delivery, Set<Integer> toleratedStatuses) {
     Request request = delivery.request(secret.reveal());
     for (int attempt = 1; ; attempt++) {
       DeliveryResponse response = send(request);
-      if (response.isAcknowledged()) {
-        return;
+      if (response.isAcknowledged() || toleratedStatuses.contains(response.status())) {
+        return response;
       }
       String problem = "the gateway did not accept " + delivery.identity() + ": " + response.body();
       if (response.isPermanentFailure() || attempt == MAX_ATTEMPTS) {

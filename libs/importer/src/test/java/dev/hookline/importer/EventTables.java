@@ -68,7 +68,8 @@ public final class EventTables implements AutoCloseable {
         EventLoader.normalize(
             delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
     // The view of the hours counts late events itself.
-    if (rows.add(event, Map.of("late", 1)).length() > 30_000_000) {
+    if (rows.add(event, Map.of("late", 1, "delivery_id", delivery.deliveryId())).length()
+        > 30_000_000) {
       flush();
     }
   }

@@ -10,6 +10,9 @@ public sealed interface Identification {
   /** The start of the delivery id of every event that {@code hookline import} sends. */
   String IMPORT_PREFIX = "import:";
 
+  /** The start of the delivery id of every event that {@code hookline reconcile} sends. */
+  String RECONCILE_PREFIX = "reconcile:";
+
   /**
    * Identifies an event by its {@link #contentId}, for providers whose ids differ between two
    * webhooks that send the same event.
@@ -33,11 +36,13 @@ public sealed interface Identification {
   }
 
   /**
-   * Returns the hash of type and body. An imported event keeps its delivery id instead, because two
-   * imports can build different bodies for it.
+   * Returns the hash of type and body. An imported or recovered event keeps its delivery id
+   * instead, because two runs can build different bodies for it.
    */
   static String contentId(String deliveryId, String eventType, byte[] body) {
-    return deliveryId.startsWith(IMPORT_PREFIX) ? deliveryId : ContentHash.ofEvent(eventType, body);
+    return deliveryId.startsWith(IMPORT_PREFIX) || deliveryId.startsWith(RECONCILE_PREFIX)
+        ? deliveryId
+        : ContentHash.ofEvent(eventType, body);
   }
 
   /** Calls the function for this case and returns its result. */

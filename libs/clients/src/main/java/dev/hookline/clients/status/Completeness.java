@@ -132,7 +132,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
     if (count(status, "missing") > 0) {
       return Optional.of(
           status.text("missing")
-              + " deliveries of GitHub have not arrived. 'hookline reconcile github' requests them.");
+              + " deliveries have not arrived. 'hookline reconcile' recovers them.");
     }
     return Optional.empty();
   }

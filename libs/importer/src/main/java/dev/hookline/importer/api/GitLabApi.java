@@ -34,7 +34,8 @@ public final class GitLabApi {
       throw HooklineException.error(
           "GitLab needs a token with the scope read_api: set HOOKLINE_GITLAB_TOKEN");
     }
-    Map<String, String> headers = Map.of("Authorization", "Bearer " + config.token().get().reveal());
+    Map<String, String> headers =
+        Map.of("Authorization", "Bearer " + config.token().get().reveal());
     group = config.group().orElse(org);
     client = new ApiClient(config.url(), now -> headers, sleeper, log);
   }

@@ -6,6 +6,7 @@ import static dev.hookline.importer.api.ApiFields.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ record Hook(String name, String path, Instant createdAt) {
       catchPermanentError(
           errors::add,
           () -> {
-            if (pointsAt(org, api.get("/app/hook/config"))) {
+            if (pointsAt(GitHubProvider.NAME, org, api.get("/app/hook/config"))) {
               hooks.add(new Hook("app", "/app/hook", Instant.EPOCH));
             }
           });
@@ -61,7 +62,9 @@ record Hook(String name, String path, Instant createdAt) {
       GitHubApi api, String owner, String org, Consumer<String> problems) {
     List<Hook> hooks = new ArrayList<>();
     for (JsonNode hook :
-        api.list(owner + "/hooks").filter(found -> pointsAt(org, found.path("config"))).toList()) {
+        api.list(owner + "/hooks")
+            .filter(found -> pointsAt(GitHubProvider.NAME, org, found.path("config")))
+            .toList()) {
       String name = Long.toString(id(hook, "/id"));
       if (hook.path("active").asBoolean()) {
         hooks.add(new Hook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
@@ -74,11 +77,11 @@ record Hook(String name, String path, Instant createdAt) {
     return hooks;
   }
 
-  private static boolean pointsAt(String org, JsonNode config) {
-    return config.path("url").asText().matches(".*/webhooks/github/" + org + "/?(\\?.*)?");
+  static boolean pointsAt(String source, String org, JsonNode config) {
+    return config.path("url").asText().matches(".*/webhooks/" + source + "/" + org + "/?(\\?.*)?");
   }
 
-  private static void catchPermanentError(Consumer<String> errors, Runnable request) {
+  static void catchPermanentError(Consumer<String> errors, Runnable request) {
     try {
       request.run();
     } catch (ApiException e) {

@@ -19,7 +19,14 @@ import java.util.function.Consumer;
  * Reads and writes one hook's reconciliation state. The tables are append-only. So a reconciler may
  * be killed at any point, and several may run at once.
  */
-record HookLog(ClickHouseClient writer, String org, String hook) {
+record HookLog(ClickHouseClient writer, String org, String source, String hook) {
+
+  /** A delivery in a provider's list. */
+  interface Entry {
+    String eventId();
+
+    Instant deliveredAt();
+  }
 
   /**
    * The period in which deliveries were compared.
@@ -28,13 +35,26 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
    */
   record Check(Instant from, Instant until, Instant completeUntil) {}
 
-  Optional<Check> lastCheck() {
+  /** Starts a run, and returns the last check if the provider still lists the time since then. */
+  Optional<Check> resume(Instant keptFrom, Consumer<String> problems) {
+    recordArrivals();
+    Optional<Check> lastCheck = lastCheck();
+    if (lastCheck.isPresent() && lastCheck.get().until().isBefore(keptFrom)) {
+      problems.accept(
+          "hook %s was not checked since %s, and the provider no longer lists that time; run 'hookline import %s'"
+              .formatted(hook, lastCheck.get().until(), source));
+      return Optional.empty();
+    }
+    return lastCheck;
+  }
+
+  private Optional<Check> lastCheck() {
     List<Check> checks = new ArrayList<>();
     writer.rows(
         ofHook(
             """
             SELECT toUInt32(complete_from), toUInt32(checked_until), toUInt32(complete_until) FROM v_completeness
-            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String}"""),
+            WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String}"""),
         row ->
             checks.add(new Check(instant(row.get(0)), instant(row.get(1)), instant(row.get(2)))));
     return checks.stream().findFirst();
@@ -45,45 +65,47 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
     String received =
         """
         SELECT event_id FROM normalized_events
-        WHERE org = {org:String} AND source = 'github' AND received_at >= {since:DateTime64(3, 'UTC')}""";
+        WHERE org = {org:String} AND source = {source:String} AND received_at >= {since:DateTime64(3, 'UTC')}""";
     writer.rows(ofHook(received).bind("since", since), row -> eventIds.accept(row.get(0).asText()));
   }
 
   /** Returns the ids of the missed deliveries that have not arrived, oldest first. */
-  List<String> missing() {
+  List<String> missingSince(Instant since) {
     return writer.strings(
         ofHook(
-            """
+                """
             SELECT event_id FROM v_missed_deliveries
-            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND NOT arrived
-            ORDER BY delivered_at"""));
+            WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String} AND NOT arrived
+                AND delivered_at >= {since:UInt32}
+            ORDER BY delivered_at""")
+            .bind("since", since.getEpochSecond()));
   }
 
   /**
    * Records the missed deliveries that have arrived, so that the views no longer search the events
    * for them.
    */
-  void recordArrivals() {
+  private void recordArrivals() {
     writer.execute(
         ofHook(
             """
             INSERT INTO missed_deliveries SELECT org, source, hook, event_id, 'arrived', delivered_at
             FROM v_missed_deliveries
-            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND arrived
+            WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String} AND arrived
                 AND event_id NOT IN (
                     SELECT event_id FROM missed_deliveries
-                    WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND step = 'arrived')"""));
+                    WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String} AND step = 'arrived')"""));
   }
 
   /** Records a step of missed deliveries: found, redelivered or arrived. */
-  void add(String step, Collection<ListedDelivery> deliveries) {
+  void add(String step, Collection<? extends Entry> deliveries) {
     StringJoiner rows = new StringJoiner("\n");
-    for (ListedDelivery delivery : deliveries) {
+    for (Entry delivery : deliveries) {
       rows.add(
           newRow()
-              .put("event_id", delivery.guid())
+              .put("event_id", delivery.eventId())
               .put("step", step)
-              .put("delivered_at", delivery.first().getEpochSecond())
+              .put("delivered_at", delivery.deliveredAt().getEpochSecond())
               .toString());
     }
     if (!deliveries.isEmpty()) {
@@ -101,11 +123,11 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
   }
 
   private ObjectNode newRow() {
-    return object("org", org, "source", "github", "hook", hook);
+    return object("org", org, "source", source, "hook", hook);
   }
 
   private Sql ofHook(String sql) {
-    return Sql.of(sql).bind("org", org).bind("hook", hook);
+    return Sql.of(sql).bind("org", org).bind("source", source).bind("hook", hook);
   }
 
   private static Instant instant(JsonNode seconds) {

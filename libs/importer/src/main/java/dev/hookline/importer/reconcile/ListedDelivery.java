@@ -11,22 +11,23 @@ import java.time.Instant;
 /**
  * All attempts of GitHub to deliver one event to one hook.
  *
- * @param guid the event's id
+ * @param eventId the event's id
  * @param attemptId the id of the newest attempt
  * @param eventType such as {@code push}
- * @param first time of the oldest attempt
+ * @param deliveredAt time of the oldest attempt
  * @param last time of the newest attempt
  * @param attempts their number
  * @param acknowledged whether any attempt got a 2xx
  */
 record ListedDelivery(
-    String guid,
+    String eventId,
     long attemptId,
     String eventType,
-    Instant first,
+    Instant deliveredAt,
     Instant last,
     int attempts,
-    boolean acknowledged) {
+    boolean acknowledged)
+    implements HookLog.Entry {
   /** GitHub's lists lag, and a throttled delivery is only delayed. */
   static final Duration GRACE = Duration.ofMinutes(10);
 
@@ -46,10 +47,10 @@ record ListedDelivery(
 
   ListedDelivery withOlder(ListedDelivery older) {
     return new ListedDelivery(
-        guid,
+        eventId,
         attemptId,
         eventType,
-        older.first,
+        older.deliveredAt,
         last,
         attempts + older.attempts,
         acknowledged || older.acknowledged);

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles an organisation's hooks once. A redelivery keeps its id, so a redundant redelivery is
- * deduplicated.
+ * Reconciles an organisation's hooks at GitHub once. A redelivery keeps its id, so a redundant
+ * redelivery is deduplicated.
  */
 public final class Reconciler {
   /** For entries that GitHub lists late, and for clock skew. */
@@ -48,8 +48,8 @@ public final class Reconciler {
   /**
    * The result of a run.
    *
-   * @param compared deliveries in GitHub's lists
-   * @param redelivered redeliveries requested
+   * @param compared deliveries in the provider's lists
+   * @param redelivered redeliveries requested from GitHub, or sent for GitLab
    * @param problems what an operator has to fix, a line each
    */
   public record Result(long compared, int redelivered, List<String> problems) {}
@@ -70,7 +70,7 @@ public final class Reconciler {
   public Result run(List<String> repositories) {
     for (Hook hook : Hook.find(api, org, repositories, problems::add)) {
       try {
-        HookLog log = new HookLog(writer, org, hook.name());
+        HookLog log = new HookLog(writer, org, GitHubProvider.NAME, hook.name());
         redeliver(hook, log, compare(hook, log));
       } catch (ApiException e) {
         problems.add("hook " + hook.name() + ": " + e.getMessage());
@@ -83,14 +83,7 @@ public final class Reconciler {
   private List<ListedDelivery> compare(Hook hook, HookLog log) {
     Instant until = api.now().minus(ListedDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
-    log.recordArrivals();
-    Optional<HookLog.Check> lastCheck = log.lastCheck();
-    if (lastCheck.isPresent() && lastCheck.get().until().isBefore(keptFrom)) {
-      problems.add(
-          "hook %s was not checked since %s, and GitHub no longer lists that time; run 'hookline import github'"
-              .formatted(hook.name(), lastCheck.get().until()));
-      lastCheck = Optional.empty();
-    }
+    Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
     Instant from = lastCheck.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
     Map<String, ListedDelivery> listed = new HashMap<>();
     api.list(hook.path() + "/deliveries")
@@ -101,8 +94,8 @@ public final class Reconciler {
                 !hook.name().equals("app")
                     || attempt.path("installation_id").asLong() == api.installation().orElseThrow())
         .map(ListedDelivery::of)
-        .forEach(attempt -> listed.merge(attempt.guid(), attempt, ListedDelivery::withOlder));
-    listed.values().removeIf(delivery -> delivery.first().isAfter(until));
+        .forEach(attempt -> listed.merge(attempt.eventId(), attempt, ListedDelivery::withOlder));
+    listed.values().removeIf(delivery -> delivery.deliveredAt().isAfter(until));
     compared += listed.size();
     log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
     // The check comes last: without its missed deliveries it would report the period as complete.
@@ -113,7 +106,10 @@ public final class Reconciler {
             .orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
         until,
         keptFrom);
-    return log.missing().stream().map(listed::get).filter(Objects::nonNull).toList();
+    return log.missingSince(Instant.EPOCH).stream()
+        .map(listed::get)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private void redeliver(Hook hook, HookLog log, List<ListedDelivery> missing) {
@@ -128,12 +124,12 @@ public final class Reconciler {
               .formatted(hook.name(), acknowledged));
     }
     KnownEvents imported =
-        KnownEvents.importedSince(writer, org, KEYS, missing.get(0).first().minus(OVERLAP));
+        KnownEvents.importedSince(writer, org, KEYS, missing.get(0).deliveredAt().minus(OVERLAP));
     int consecutiveErrors = 0;
     for (ListedDelivery delivery : missing) {
       if (delivery.acknowledged()
           || !delivery.isDue(api.now())
-          || redelivered.contains(delivery.guid())) {
+          || redelivered.contains(delivery.eventId())) {
         continue;
       }
       try {
@@ -154,7 +150,7 @@ public final class Reconciler {
       log.add("arrived", List.of(delivery));
     } else {
       api.post(path + "/attempts");
-      redelivered.add(delivery.guid());
+      redelivered.add(delivery.eventId());
       log.add("redelivered", List.of(delivery));
       sleeper.sleepOrFail(REDELIVERY_DELAY);
     }

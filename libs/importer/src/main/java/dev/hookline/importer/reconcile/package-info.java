@@ -1,6 +1,6 @@
 /**
- * Compares GitHub's lists of deliveries with the stored events, and requests redelivery of the
- * missing ones.
+ * Compares the providers' lists of deliveries with the stored events, and recovers the missing
+ * ones.
  */
 @NullMarked
 package dev.hookline.importer.reconcile;

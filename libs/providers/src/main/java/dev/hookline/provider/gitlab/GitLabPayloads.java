@@ -33,6 +33,7 @@ final class GitLabPayloads {
           CREATED,
           UPDATED,
           ACTIONED,
+          GitLabProvider.DELIVERED_AT,
           FINISHED,
           WAS_DRAFT,
           IS_DRAFT,
@@ -83,7 +84,8 @@ final class GitLabPayloads {
             entity(eventType, fields)),
         timePaths(eventType, action).stream()
             .flatMap(path -> fields.time(path).stream())
-            .findFirst(),
+            .findFirst()
+            .or(() -> fields.time(GitLabProvider.DELIVERED_AT)),
         Credit.NOTHING);
   }
 

@@ -33,6 +33,12 @@ public final class GitLabProvider implements Provider {
   /** The provider's name. */
   public static final String NAME = "gitlab";
 
+  /**
+   * The field that reconcile adds to a recovered body: the time of the original delivery, in ISO
+   * 8601. It replaces the time of receipt.
+   */
+  public static final String DELIVERED_AT = "hookline_delivered_at";
+
   private static final String TOKEN = "X-Gitlab-Token";
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final String WEBHOOK_ID = "webhook-id";

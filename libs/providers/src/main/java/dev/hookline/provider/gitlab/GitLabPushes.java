@@ -27,7 +27,7 @@ final class GitLabPushes {
     return Pushes.read(
         event,
         new Pushes.Details(
-            event.receipt().receivedAt(),
+            event.time().eventTime(),
             fields.text(GitLabPayloads.DEFAULT_BRANCH),
             fields.firstText("checkout_sha", "after"),
             fields.number("total_commits_count").orElse(0),

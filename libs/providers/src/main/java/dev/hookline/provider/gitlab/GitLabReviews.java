@@ -5,7 +5,6 @@ import dev.hookline.model.Review;
 import dev.hookline.model.Versions;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
-import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -55,7 +54,7 @@ final class GitLabReviews {
     }
     Actor reviewer = event.subject().actor();
     // Before GitLab 18.10 an approval has no time, and may arrive after the merge that it caused.
-    boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
+    boolean hasTime = mergeRequest.time("actioned_at").isPresent();
     boolean isOpen = !List.of("merged", "closed").contains(mergeRequest.string("state"));
     return List.of(
         new Review(

@@ -1,0 +1,71 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GitLabApi;
+import java.util.Optional;
+
+/** The access to GitLab's API that {@code hookline connect gitlab} stores for the worker. */
+record GitLabAccess(CliContext context, Connection connection) {
+
+  /** Returns the section {@code api}, or no section without a token. */
+  ObjectNode sections() {
+    Optional<ApiConfig.GitLab> access;
+    try {
+      access = access();
+    } catch (SettingException | ApiException e) {
+      throw HooklineException.error(
+          e.getMessage() + "; check HOOKLINE_GITLAB_URL, HOOKLINE_GITLAB_GROUP and the token", e);
+    }
+    Terminal terminal = connection.terminal();
+    if (access.isEmpty()) {
+      terminal.print(
+          "For history and missed deliveries, set HOOKLINE_GITLAB_TOKEN (scope read_api) and run this again.");
+      return object();
+    }
+    terminal.print(
+        connection.local()
+            ? "The worker imports the history. With a public address, it also recovers missed deliveries."
+            : "Run 'hookline import gitlab', and give the worker the token (docs/connect/providers.md).");
+    ApiConfig.GitLab gitlab = access.get();
+    String token = gitlab.token().orElseThrow().reveal();
+    return object(
+        "api", object("url", gitlab.url(), "group", gitlab.group().orElse(null), "token", token));
+  }
+
+  /** A new token is checked first, so that it never replaces a working token. */
+  private Optional<ApiConfig.GitLab> access() {
+    Optional<ApiConfig.GitLab> stored =
+        connection.store().read(connection.key(), "api", ApiConfig.GitLab.class);
+    ApiConfig.GitLab given =
+        Settings.load(context.conf("apis.yaml"), ApiConfig.class, context.environment()).gitlab();
+    if (given.token().isEmpty()) {
+      return stored;
+    }
+    String org = connection.key().org();
+    // The ids of two servers would collide, and the token may belong to the stored server.
+    if (stored.isPresent() && !stored.get().url().equals(given.url())) {
+      throw HooklineException.error(
+          "%s is connected to %s; set HOOKLINE_GITLAB_URL to that address, or choose another name"
+              .formatted(org, stored.get().url()));
+    }
+    String group = given.group().or(() -> stored.flatMap(ApiConfig.GitLab::group)).orElse(org);
+    ApiConfig.GitLab gitlab = new ApiConfig.GitLab(given.url(), Optional.of(group), given.token());
+    Terminal terminal = connection.terminal();
+    int projects = new GitLabApi(gitlab, org, Sleeper.SYSTEM, terminal::log).projects().size();
+    if (projects == 0) {
+      throw ApiException.permanent("the token sees no project of " + group);
+    }
+    terminal.print("The token sees " + projects + " projects of " + group + ".");
+    return Optional.of(gitlab);
+  }
+}
