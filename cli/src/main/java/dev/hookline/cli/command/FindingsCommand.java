@@ -149,6 +149,9 @@ public final class FindingsCommand implements Callable<Integer> {
     if (result.get("computed_at").isNull()) {
       return "The findings are not computed yet. Wait for the worker, or add --refresh.";
     }
+    if (result.get("tested_series").asLong() == 0) {
+      return "The last 26 weeks have too little data to tell whether a metric has shifted.";
+    }
     return "%s%s series were tested at %s, and %s have too little data to tell."
         .formatted(
             result.get("findings").isEmpty()
