@@ -9,6 +9,7 @@ import dev.hookline.importer.Importer;
 import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
 import java.time.Clock;
@@ -58,7 +59,8 @@ final class ConnectionTasks implements PeriodicTask {
             .filter(
                 key ->
                     key.source().equals(GitHubProvider.NAME)
-                        || key.source().equals(GitLabProvider.NAME))
+                        || key.source().equals(GitLabProvider.NAME)
+                        || key.source().equals(GiteaProvider.NAME))
             .toList();
     for (ConnectionStore.Key key : List.copyOf(running.keySet())) {
       if (!keys.contains(key) || !store.writtenAt(key).equals(running.get(key).writtenAt())) {
@@ -77,6 +79,9 @@ final class ConnectionTasks implements PeriodicTask {
 
   private Running start(ConnectionStore.Key key) {
     Instant writtenAt = store.writtenAt(key);
+    if (key.source().equals(GiteaProvider.NAME)) {
+      return new Running(writtenAt, GiteaCommitsTask.start(config, store, key));
+    }
     ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
     if (key.source().equals(GitLabProvider.NAME)) {
       return new Running(writtenAt, startGitLab(key, webhook));

@@ -5,12 +5,13 @@ import picocli.CommandLine.Command;
 /** {@code hookline connect}. */
 @Command(
     name = "connect",
-    description = "Connect GitHub, GitLab, Jira, PagerDuty, the deployment API or git.",
+    description = "Connect GitHub, GitLab, Gitea, Jira, PagerDuty, the deployment API or git.",
     footer = {"", "Each can be run again. See docs/connect/providers.md."},
     synopsisSubcommandLabel = "SOURCE",
     subcommands = {
       ConnectGitHubCommand.class,
       ConnectSecretCommand.GitLab.class,
+      ConnectGiteaCommand.class,
       ConnectSecretCommand.Jira.class,
       ConnectSecretCommand.PagerDuty.class,
       ConnectSecretCommand.Api.class,

@@ -1,6 +1,7 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.provider.Delivery;
@@ -8,6 +9,8 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.provider.gitea.GiteaProvider;
+import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,6 +38,12 @@ final class DeliveryValidator {
   Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
     Optional<Provider> provider = Providers.find(source);
+    if (source.equals(GitHubProvider.NAME) && headers.first(GiteaProvider.EVENT).isPresent()) {
+      return reject(
+          Problem.UNIDENTIFIED,
+          "this delivery is from Gitea or Forgejo; run 'hookline connect gitea', and send to /webhooks/gitea/"
+              + (EventIdentity.isOrg(org) ? org : "{organisation}"));
+    }
     if (source.equals(ApiProvider.NAME) && !organisations.accepts(org, source)) {
       return reject(
           Problem.NOT_FOUND,

@@ -54,6 +54,18 @@ class InvalidDeliveryIT extends RunningGateway {
   }
 
   @Test
+  void namesTheRightUrlToGiteaEvenWithoutASecretForGitHub() {
+    assertProblem(
+        sender
+            .github("push", BODY)
+            .header("X-Gitea-Event", "push")
+            .to("/webhooks/github/nobody")
+            .send(),
+        400,
+        "/webhooks/gitea/nobody");
+  }
+
+  @Test
   void returns404ForAnUnknownOrganisationSourceOrPath() {
     assertProblem(
         sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "hookline connect");

@@ -34,6 +34,12 @@ public record Push(
     boolean pusherIsBot,
     long commitCount)
     implements RepositoryObject {
+  /**
+   * If the worker fetches the commits of a truncated push, their event id is this prefix and the
+   * push's event id.
+   */
+  public static final String FETCHED_COMMITS_PREFIX = "import:commits:";
+
   public Push {
     ref = Limits.id(ref);
     beforeSha = Limits.id(beforeSha);

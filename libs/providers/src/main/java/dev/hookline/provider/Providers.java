@@ -2,6 +2,7 @@ package dev.hookline.provider;
 
 import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.git.GitProvider;
+import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
 import dev.hookline.provider.jira.JiraProvider;
@@ -19,6 +20,7 @@ public final class Providers {
       byName(
           new GitHubProvider(), //
           new GitLabProvider(),
+          new GiteaProvider(),
           new JiraProvider(),
           new PagerDutyProvider(),
           new StandardWebhooksProvider(),

@@ -57,7 +57,8 @@ final class Edges {
       PullRequests requests,
       BranchLog branches,
       BranchStarts starts) {
-    Edges edges = new Edges(log, requests, branches, starts, !repository.source().equals("gitlab"));
+    boolean marksForcePushes = !Set.of("gitlab", "gitea").contains(repository.source());
+    Edges edges = new Edges(log, requests, branches, starts, marksForcePushes);
     String defaultBranch = repository.defaultBranch();
     return log.imported()
         .derive(commit -> edges.collect(() -> edges.addParents(commit)))
@@ -161,8 +162,8 @@ final class Edges {
   }
 
   /**
-   * GitLab does not mark a force push. A merge is not forced. Neither is a push to a shared branch,
-   * unless it looks forced.
+   * GitLab and Gitea do not mark a force push. A merge is not forced. Neither is a push to a shared
+   * branch, unless it looks forced.
    */
   private boolean isKnownNotForced(BranchPush push) {
     return marksForcePushes

@@ -63,7 +63,7 @@ final class ReportedPushes {
 
   private BranchPush withCommits(Push push) {
     Set<String> hashes = new HashSet<>(List.of(push.beforeSha()));
-    List<Commit> listed = new ArrayList<>(commitsByEvent.get(push.origin().eventId()));
+    List<Commit> listed = new ArrayList<>(commitsOf(push));
     listed.removeIf(commit -> !hashes.add(commit.sha()));
     String after =
         push.afterSha().isEmpty() && !listed.isEmpty()
@@ -80,6 +80,17 @@ final class ReportedPushes {
         isByBot.test(push),
         List.copyOf(listed),
         /* sequence= */ 0);
+  }
+
+  /** Fetched commits replace a truncated list. */
+  private List<Commit> commitsOf(Push push) {
+    String eventId = push.origin().eventId();
+    List<Commit> listed = commitsByEvent.get(eventId);
+    if (listed.size() >= push.commitCount()) {
+      return listed;
+    }
+    List<Commit> fetched = commitsByEvent.get(Push.FETCHED_COMMITS_PREFIX + eventId);
+    return fetched.size() > listed.size() ? fetched : listed;
   }
 
   /** Pushes with the same time follow the chain from before to after. */

@@ -74,6 +74,19 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
     }
   }
 
+  /**
+   * Gitea or Forgejo, as {@code hookline connect gitea} stores it.
+   *
+   * @param url the server, such as {@code https://git.example.com}
+   * @param token an access token with the scope read:repository
+   */
+  public record Gitea(URI url, Secret token) {
+    /** Validates the token's form. */
+    public Gitea {
+      validateToken(Optional.of(token));
+    }
+  }
+
   /** Rejects a token that cannot be the value of an HTTP header. */
   private static void validateToken(Optional<Secret> token) {
     if (token.isPresent() && !token.get().reveal().matches("[!-~]+")) {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The commits of a repository that were read so far, with their real parents. */
-final class Commits {
+public final class Commits {
   /** Keeps a payload far below the gateway's limit. */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
@@ -63,7 +63,7 @@ final class Commits {
   }
 
   /** Converts a commit of the API to the form that a push lists, with its parents. */
-  static ObjectNode toPayload(JsonNode commit) {
+  public static ObjectNode toPayload(JsonNode commit) {
     return object(
         "id", text(commit, "/sha"),
         "parents", commit.path("parents").findValuesAsText("sha"),
@@ -75,7 +75,7 @@ final class Commits {
   }
 
   /** Truncates the messages of an event's commits, so that each has an equal share of the limit. */
-  static void truncateMessages(List<ObjectNode> commits) {
+  public static void truncateMessages(List<ObjectNode> commits) {
     int maxLength = MAX_MESSAGES_LENGTH / Math.max(1, commits.size());
     for (ObjectNode commit : commits) {
       String message = commit.path("message").asText("");
@@ -84,7 +84,7 @@ final class Commits {
   }
 
   /** GitHub deletes a commit some time after a force push has removed it. */
-  static boolean isGone(ApiException error) {
+  public static boolean isGone(ApiException error) {
     return error.status() == 404 || error.status() == 422;
   }
 

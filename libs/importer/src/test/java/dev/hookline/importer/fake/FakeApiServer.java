@@ -88,6 +88,8 @@ public final class FakeApiServer implements Sleeper, AutoCloseable {
                               request -> handle(route, response, request));
                         }
                       };
+                  // A test answers for Gitea through the fault.
+                  routes.add("GET /api/v1/*", request -> JSON.createObjectNode());
                   github.register(routes);
                   graphQl.register(routes);
                   hooks.register(routes);

@@ -21,12 +21,12 @@ enum FieldRole {
       Pattern.compile("(account|actor|assignee|author|person|pusher|reviewer)_ids?");
 
   private static final Pattern PERSON_KEY =
-      Pattern.compile("(.*_)?(login|username)|user_name|displayName|nickname|accountId");
+      Pattern.compile("(.*_)?(login|username)|(user|login)_name|displayName|nickname|accountId");
   private static final Pattern PERSON_OBJECT =
       Pattern.compile(
           "(user|author|updateAuthor|committer|pusher|tagger|sender|owner|actor|agent|member|creator|reporter|assignee|reviewer)s?");
   private static final Pattern TIME_ZONE_KEY = Pattern.compile("(?i)time_?zone");
-  private static final Set<String> NAME_KEYS = Set.of("name", "key", "summary");
+  private static final Set<String> NAME_KEYS = Set.of("name", "full_name", "key", "summary");
   private static final Set<String> CATALOG_LISTS_OF_PEOPLE = Set.of("teams", "bots", "agents");
 
   static FieldRole ofColumn(String name) {

@@ -55,12 +55,13 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
           texts(object, "name", "key").stream().filter(id -> !isOpaqueJiraId(id)).toList(),
           texts(object, "displayName"),
           addresses);
-    } else if (name.equals("pusher")) {
+    } else if (name.equals("pusher") && !object.has("login")) {
       return new PersonFields(texts(object, "name"), List.of(), addresses);
     }
-    List<String> logins = texts(object, "login", "username");
+    List<String> logins = texts(object, "login", "username", "login_name");
     boolean isPerson = !logins.isEmpty() || !addresses.isEmpty();
-    return new PersonFields(logins, isPerson ? texts(object, "name") : List.of(), addresses);
+    return new PersonFields(
+        logins, isPerson ? texts(object, "name", "full_name") : List.of(), addresses);
   }
 
   /**

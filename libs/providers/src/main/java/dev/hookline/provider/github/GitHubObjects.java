@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Maps each event type to the class that reads its objects. */
-final class GitHubObjects {
+public final class GitHubObjects {
 
   private record Reader(List<String> paths, Function<ParsedEvent, List<ModelObject>> objects) {}
 
@@ -21,8 +21,9 @@ final class GitHubObjects {
     return reader(eventType).paths();
   }
 
-  static List<ModelObject> read(ParsedEvent event) {
-    return reader(event.type()).objects().apply(event);
+  /** Reads the objects of an event whose fields have the format of one of GitHub's types. */
+  public static List<ModelObject> read(String eventType, ParsedEvent event) {
+    return reader(eventType).objects().apply(event);
   }
 
   private static Reader reader(String eventType) {
@@ -30,7 +31,8 @@ final class GitHubObjects {
       case "pull_request" -> new Reader(GitHubPullRequests.PATHS, GitHubPullRequests::read);
       case "pull_request_review", "pull_request_review_comment", "issue_comment" ->
           new Reader(GitHubReviews.PATHS, GitHubReviews::read);
-      case "push" -> new Reader(GitHubPushes.PATHS, GitHubPushes::read);
+      case "push" ->
+          new Reader(GitHubPushes.PATHS, event -> GitHubPushes.read(event, /* commitCount= */ 0));
       case "deployment_status" ->
           new Reader(GitHubDeployments.PATHS, GitHubObjects::readDeploymentStatus);
       case "release" -> new Reader(GitHubReleases.PATHS, GitHubReleases::read);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads GitHub's payloads. For unknown event types it reads only the common fields. */
-final class GitHubPayloads {
+public final class GitHubPayloads {
   static final String DEFAULT_BRANCH = "repository.default_branch";
 
   private static final String ACTION = "action";
@@ -29,13 +29,13 @@ final class GitHubPayloads {
           "pull_request_review_comment", "comment",
           "issues", "issue");
 
-  private static final PathTree COMMON_FIELDS = treeOf("");
+  private static final PathTree COMMON_FIELDS = treeOf("", List.of());
   private static final Map<String, PathTree> FIELDS_BY_TYPE =
       Stream.concat(
               GitHubEventTimes.TABLE.rules().stream().map(EventTimeRule::eventType),
               Stream.of(GitHubCommitParents.EVENT_TYPE))
           .distinct()
-          .collect(Collectors.toMap(type -> type, GitHubPayloads::treeOf));
+          .collect(Collectors.toMap(type -> type, type -> treeOf(type, List.of())));
 
   private GitHubPayloads() {}
 
@@ -43,11 +43,13 @@ final class GitHubPayloads {
     return FIELDS_BY_TYPE.getOrDefault(eventType, COMMON_FIELDS);
   }
 
-  static Optional<String> mainObject(String eventType) {
+  /** Implements {@link GitHubProvider#mainObject}. */
+  public static Optional<String> mainObject(String eventType) {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  static ExtractedEvent extract(String eventType, Fields fields) {
+  /** Implements {@link GitHubProvider#extract}. */
+  public static ExtractedEvent extract(String eventType, Fields fields) {
     String action = fields.string(ACTION);
     Actor sender = GitHubAccounts.read(fields, SENDER);
     return new ExtractedEvent(
@@ -69,7 +71,8 @@ final class GitHubPayloads {
     return merged ? GitHubEventTimes.CLOSED_MERGED : action;
   }
 
-  private static PathTree treeOf(String eventType) {
+  /** Returns a new tree with the fields of an event type, and further paths. */
+  public static PathTree treeOf(String eventType, List<String> furtherPaths) {
     List<String> paths =
         new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME, DEFAULT_BRANCH));
     paths.addAll(GitHubAccounts.paths(SENDER));
@@ -81,6 +84,7 @@ final class GitHubPayloads {
     paths.addAll(GitHubCredits.paths(eventType));
     paths.addAll(GitHubObjects.paths(eventType));
     paths.addAll(GitHubKeys.paths(eventType));
+    paths.addAll(furtherPaths);
     PathTree tree = PathTree.of(paths);
     return switch (eventType) {
       case "push" -> GitHubPushes.withCommits(tree);

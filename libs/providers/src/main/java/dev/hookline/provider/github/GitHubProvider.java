@@ -90,7 +90,7 @@ public final class GitHubProvider implements Provider {
 
   @Override
   public List<ModelObject> objects(ParsedEvent event) {
-    return GitHubObjects.read(event);
+    return GitHubObjects.read(event.type(), event);
   }
 
   @Override

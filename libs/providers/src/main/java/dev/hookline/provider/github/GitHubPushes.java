@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads a push, and its commits or its tag. */
-final class GitHubPushes {
+public final class GitHubPushes {
 
   static final List<String> PATHS =
       Stream.concat(Pushes.PATHS.stream(), Stream.of("head_commit.id", "repository.pushed_at"))
@@ -23,7 +23,8 @@ final class GitHubPushes {
     return Pushes.withCommits(tree, "author.username", "author.name");
   }
 
-  static List<ModelObject> read(ParsedEvent event) {
+  /** Reads a push. {@link Pushes.Details} describes the count. */
+  public static List<ModelObject> read(ParsedEvent event, long commitCount) {
     Fields fields = event.fields();
     return Pushes.read(
         event,
@@ -31,7 +32,7 @@ final class GitHubPushes {
             fields.time("repository.pushed_at").orElse(event.receipt().receivedAt()),
             fields.text(GitHubPayloads.DEFAULT_BRANCH),
             fields.string("head_commit.id"),
-            /* commitCount= */ 0,
+            commitCount,
             GitHubPushes::author));
   }
 

@@ -60,6 +60,13 @@ public final class Fields {
     return new Fields(values, rawValues, arrays, prefix + object + ".");
   }
 
+  /** Returns a copy that has other values at some paths. Elements of arrays stay as they are. */
+  public Fields with(Map<String, JsonValue> changes) {
+    Fields copy = new Fields(new HashMap<>(values), new HashMap<>(rawValues), arrays, prefix);
+    changes.forEach((path, value) -> copy.put(absolute(path), value, null));
+    return copy;
+  }
+
   private String absolute(String path) {
     return prefix.isEmpty() ? path : prefix + path;
   }

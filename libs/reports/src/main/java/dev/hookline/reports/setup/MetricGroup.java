@@ -12,9 +12,9 @@ enum MetricGroup {
       "Failures and recovery",
       "No incident, rollback or revert is known. Name your incidents in the catalog, connect"
           + " PagerDuty, or report to the API."),
-  REVIEWS("Review times", "It needs reviews from GitHub or GitLab."),
-  CI("CI", "It needs runs from GitHub or GitLab."),
-  ISSUES("Issues", "It needs issues from GitHub, GitLab or Jira."),
+  REVIEWS("Review times", "It needs reviews from GitHub, GitLab or Gitea."),
+  CI("CI", "It needs runs from GitHub, GitLab or Gitea."),
+  ISSUES("Issues", "It needs issues from GitHub, GitLab, Gitea or Jira."),
   TEAMS("Teams", "It needs GitHub's memberships, or teams in the catalog.");
 
   final String title;

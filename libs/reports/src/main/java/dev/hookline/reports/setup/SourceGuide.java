@@ -80,6 +80,20 @@ record SourceGuide(
                   checkbox("Job events", "build", CI),
                   checkbox("Issues events", "issue|work_item", ISSUES, FAILURES))),
           new SourceGuide(
+              "gitea",
+              "Gitea or Forgejo",
+              "hookline connect gitea %s",
+              "Pull requests, reviews, releases, runs and issues, from now on.",
+              "Gitea does not retry, and has no deployments: name releases, tags or a workflow in the catalog. Without an access token, only 5 commits of a push are known (docs/connect/gitea.md).",
+              List.of(
+                  checkbox("Push", "push", LEAD_TIME),
+                  checkbox("Pull Request", "pull_request", LEAD_TIME, REVIEWS),
+                  checkbox(
+                      "Pull Request Reviewed", "pull_request_(approved|rejected|comment)", REVIEWS),
+                  checkbox("Release", "release", FREQUENCY),
+                  checkbox("Workflow Run", "workflow_run|action_run_.*", CI, FREQUENCY),
+                  checkbox("Issues", "issues", ISSUES, FAILURES))),
+          new SourceGuide(
               "jira",
               "Jira",
               "hookline connect jira %s",

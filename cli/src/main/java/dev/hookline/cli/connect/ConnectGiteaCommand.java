@@ -1,0 +1,94 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GiteaApi;
+import dev.hookline.provider.gitea.GiteaProvider;
+import java.net.URI;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hookline connect gitea}. */
+@Command(name = "gitea", description = "Generate the secret of a Gitea or Forgejo webhook.")
+final class ConnectGiteaCommand extends ConnectSecretCommand {
+  private static final String TOKEN_VARIABLE = "HOOKLINE_GITEA_TOKEN";
+
+  @Option(
+      names = "--server",
+      description =
+          "Gitea's address. With a token in HOOKLINE_GITEA_TOKEN, the worker fetches the commits that a push leaves out.")
+  private Optional<URI> server = Optional.empty();
+
+  ConnectGiteaCommand(CliContext context) {
+    super(
+        context,
+        GiteaProvider.NAME,
+        """
+        In your organisation at Gitea or Forgejo, open Settings > Webhooks > Add Webhook > Gitea.
+          URL      {url}/webhooks/gitea/{org}
+          Secret   {secret}
+          Trigger  All Events
+        For a private address, add the host to ALLOWED_HOST_LIST under [webhook] in app.ini.
+        Gitea has no deployments. Name releases, tags or a workflow in the catalog (docs/connect/gitea.md).
+        """);
+  }
+
+  /**
+   * A second run keeps the stored server and token. The stored token never goes to another server.
+   */
+  @Override
+  ObjectNode sections(CliContext context, Connection connection) {
+    Optional<Secret> givenToken =
+        Optional.ofNullable(context.environment().get(TOKEN_VARIABLE))
+            .filter(text -> !text.isBlank())
+            .map(Secret::new);
+    Optional<ApiConfig.Gitea> stored =
+        connection
+            .store()
+            .read(connection.key(), "api", ApiConfig.Gitea.class)
+            .filter(api -> server.isEmpty() || server.get().equals(api.url()));
+    Optional<URI> address = server.or(() -> stored.map(ApiConfig.Gitea::url));
+    Optional<Secret> token = givenToken.or(() -> stored.map(ApiConfig.Gitea::token));
+    String advice =
+        "pass --server https://HOST, and set "
+            + TOKEN_VARIABLE
+            + " to a token with the scope read:repository";
+    if (address.isEmpty() && token.isEmpty()) {
+      connection
+          .terminal()
+          .print("A push lists only 5 commits. To fetch the others, " + advice + ".");
+      return object();
+    }
+    if (address.isEmpty() || address.get().getHost() == null || token.isEmpty()) {
+      throw HooklineException.error("Gitea's API needs an address and a token: " + advice);
+    }
+    try {
+      new GiteaApi(
+              new ApiConfig.Gitea(address.get(), token.get()),
+              Sleeper.SYSTEM,
+              connection.terminal()::print)
+          .get("/repos/search?limit=1");
+    } catch (ApiException | SettingException e) {
+      throw HooklineException.error(e.getMessage() + "; " + advice, e);
+    }
+    if (!connection.local()) {
+      connection
+          .terminal()
+          .print(
+              "Mount %s in the worker, in the directory that %s names."
+                  .formatted(
+                      connection.store().file(connection.key(), "yaml"), ConnectionStore.VARIABLE));
+    }
+    return object("api", object("url", address.get().toString(), "token", token.get().reveal()));
+  }
+}

@@ -1,0 +1,106 @@
+package dev.hookline.provider.gitea;
+
+import dev.hookline.model.Commit;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Release;
+import dev.hookline.model.Review;
+import dev.hookline.model.Versions;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.github.GitHubCommitParents;
+import dev.hookline.provider.github.GitHubObjects;
+import dev.hookline.provider.github.GitHubPushes;
+import dev.hookline.provider.json.Fields;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Reads the objects of an event whose fields are {@linkplain GiteaPayloads#translate translated}.
+ */
+final class GiteaObjects {
+  /** Gitea sends a webhook within seconds. */
+  private static final Duration MAX_DELIVERY_DELAY = Duration.ofMinutes(1);
+
+  private GiteaObjects() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    return switch (event.type()) {
+      case "push" -> readPush(event);
+      // The worker repeats a push with all its commits. The push itself is already stored.
+      case GitHubCommitParents.EVENT_TYPE ->
+          readPush(event).stream().filter(Commit.class::isInstance).toList();
+      case "pull_request_approved" -> readReview(event, "approved");
+      case "pull_request_rejected" -> readReview(event, "changes_requested");
+      case "pull_request_comment" -> readReview(event, "commented");
+      case "release" -> readRelease(event);
+      default -> GitHubObjects.read(GiteaPayloads.gitHubType(event.type()), event);
+    };
+  }
+
+  private static List<ModelObject> readPush(ParsedEvent event) {
+    return GitHubPushes.read(event, event.fields().number("total_commits").orElse(0));
+  }
+
+  /** A review has no id, account or time. Its sender wrote it, and it updated the pull request. */
+  private static List<ModelObject> readReview(ParsedEvent event, String state) {
+    Fields pullRequest = event.fields().at("pull_request");
+    long number = pullRequest.number("number").orElse(0);
+    Instant at = pullRequest.time("updated_at").orElse(null);
+    if (event.repoId() == 0 || number == 0 || at == null) {
+      return List.of();
+    }
+    Actor reviewer = event.subject().actor();
+    long id = Versions.hash(event.subject().entityId(), reviewer.id() + state + at) >>> 1;
+    return List.of(
+        new Review(
+            event.earliest(at),
+            event.repoId(),
+            number,
+            "review",
+            id,
+            at,
+            /* precedesClose= */ false,
+            reviewer.id(),
+            reviewer.kind() == ActorKind.BOT,
+            reviewer.id().equals(pullRequest.id("user.id")),
+            /* isByOutsider= */ false,
+            state,
+            /* deleted= */ false));
+  }
+
+  /** Unlike at GitHub, a draft has a time of publication. */
+  private static List<ModelObject> readRelease(ParsedEvent event) {
+    if (event.fields().isTrue("release.draft")) {
+      return List.of();
+    }
+    return GitHubObjects.read("release", event).stream()
+        .<ModelObject>map(release -> correctPublication(event, (Release) release))
+        .toList();
+  }
+
+  /**
+   * If the tag was pushed before the release, {@code published_at} is a date from git, which can be
+   * days earlier. The first receipt of the publication then gives the time, and no later edit
+   * changes it.
+   */
+  private static Release correctPublication(ParsedEvent event, Release release) {
+    if (!event.action().equals("published") || release.isPrerelease()) {
+      return release;
+    }
+    Instant receivedAt = event.receipt().receivedAt();
+    boolean isTooEarly = release.publishedAt().plus(MAX_DELIVERY_DELAY).isBefore(receivedAt);
+    return new Release(
+        event.earliest(receivedAt),
+        release.repoId(),
+        release.id(),
+        release.tag(),
+        release.ref(),
+        release.sha(),
+        /* isPrerelease= */ false,
+        release.createdAt(),
+        isTooEarly ? receivedAt : release.publishedAt(),
+        release.url());
+  }
+}

@@ -1,0 +1,127 @@
+package dev.hookline.provider.gitea;
+
+import static java.util.Map.entry;
+
+import dev.hookline.provider.github.GitHubCommitParents;
+import dev.hookline.provider.github.GitHubPayloads;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Translates the fields in which Gitea and Forgejo differ from GitHub. */
+final class GiteaPayloads {
+  /** For each event type that has objects, the type of GitHub with the closest payload. */
+  private static final Map<String, String> GITHUB_TYPES =
+      Map.ofEntries(
+          entry("push", "push"),
+          entry(GitHubCommitParents.EVENT_TYPE, "push"),
+          entry("pull_request", "pull_request"),
+          entry("pull_request_approved", "pull_request"),
+          entry("pull_request_rejected", "pull_request"),
+          entry("pull_request_comment", "pull_request"),
+          entry("issue_comment", "issue_comment"),
+          entry("issues", "issues"),
+          entry("release", "release"),
+          entry("workflow_job", "workflow_job"),
+          entry("workflow_run", "workflow_run"),
+          entry("action_run_success", "workflow_run"),
+          entry("action_run_failure", "workflow_run"),
+          entry("action_run_recover", "workflow_run"));
+
+  /** GitHub's paths, and where Gitea has their values. */
+  private static final Map<String, String> GITEA_PATHS =
+      Map.ofEntries(
+          // After a merge, Gitea's base.sha is the merge commit.
+          entry("pull_request.base.sha", "pull_request.merge_base"),
+          entry("issue.pull_request.url", "issue.pull_request.html_url"),
+          entry("workflow_run.name", "workflow.name"),
+          entry("workflow_run.run_started_at", "workflow_run.started_at"),
+          entry("workflow_run.updated_at", "workflow_run.completed_at"));
+
+  /** GitHub's paths, and where a finished run of Forgejo has their values. */
+  private static final Map<String, String> FORGEJO_RUN_PATHS =
+      Map.ofEntries(
+          entry("repository.id", "run.repository.id"),
+          entry("repository.full_name", "run.repository.full_name"),
+          entry("workflow_run.id", "run.id"),
+          entry("workflow_run.name", "run.workflow_id"),
+          entry("workflow_run.event", "run.event"),
+          entry("workflow_run.head_branch", "run.prettyref"),
+          entry("workflow_run.head_sha", "run.commit_sha"),
+          entry("workflow_run.conclusion", "run.status"),
+          entry("workflow_run.html_url", "run.html_url"),
+          entry("workflow_run.run_started_at", "run.started"),
+          entry("workflow_run.updated_at", "run.stopped"));
+
+  /** These times are the epoch until the run or job gets that far. */
+  private static final List<String> CI_TIMES =
+      List.of(
+          "workflow_run.run_started_at",
+          "workflow_run.updated_at",
+          "workflow_job.started_at",
+          "workflow_job.completed_at");
+
+  /** Accounts have no type. These built-in accounts act for a workflow. */
+  private static final Set<String> BOTS = Set.of("gitea-actions", "forgejo-actions");
+
+  private static final Map<String, PathTree> FIELDS_BY_GITHUB_TYPE =
+      Stream.concat(GITHUB_TYPES.values().stream(), Stream.of(""))
+          .distinct()
+          .collect(Collectors.toMap(type -> type, GiteaPayloads::treeOf));
+
+  private GiteaPayloads() {}
+
+  /** Returns GitHub's event type; empty for a type of which only the common fields are read. */
+  static String gitHubType(String eventType) {
+    return GITHUB_TYPES.getOrDefault(eventType, "");
+  }
+
+  static PathTree requiredFields(String eventType) {
+    return FIELDS_BY_GITHUB_TYPE.get(gitHubType(eventType));
+  }
+
+  /** Returns the fields with the paths and values that GitHub would send. */
+  static Fields translate(String eventType, Fields fields) {
+    Map<String, JsonValue> changes = new HashMap<>();
+    boolean isForgejoRun = eventType.startsWith("action_run_");
+    Map<String, String> paths = isForgejoRun ? FORGEJO_RUN_PATHS : GITEA_PATHS;
+    paths.forEach((gitHubPath, path) -> changes.put(gitHubPath, fields.value(path)));
+    if (isForgejoRun) {
+      changes.put("workflow_run.status", new JsonValue(JsonValue.Kind.STRING, "completed"));
+    }
+    for (String path : CI_TIMES) {
+      if (fields.time(paths.getOrDefault(path, path)).equals(Optional.of(Instant.EPOCH))) {
+        changes.put(path, JsonValue.ABSENT);
+      }
+    }
+    for (String account : List.of("sender", "pull_request.user", "comment.user")) {
+      if (BOTS.contains(fields.string(account + ".login"))) {
+        changes.put(account + ".type", new JsonValue(JsonValue.Kind.STRING, "Bot"));
+      }
+    }
+    // Requested teams are not read, so an empty list of reviewers must not mean that nobody is
+    // asked.
+    if (fields.count("pull_request.requested_reviewers_teams") > 0) {
+      changes.put("pull_request.requested_reviewers", JsonValue.ABSENT);
+    }
+    return fields.with(changes);
+  }
+
+  private static PathTree treeOf(String gitHubType) {
+    List<String> paths =
+        new ArrayList<>(List.of("total_commits", "release.draft", "run.repository.default_branch"));
+    paths.addAll(GITEA_PATHS.values());
+    paths.addAll(FORGEJO_RUN_PATHS.values());
+    return GitHubPayloads.treeOf(gitHubType, paths)
+        .withValues("pull_request.requested_reviewers_teams", "name");
+  }
+}

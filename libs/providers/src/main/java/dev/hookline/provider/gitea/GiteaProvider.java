@@ -1,0 +1,112 @@
+package dev.hookline.provider.gitea;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.github.GitHubPayloads;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gitea, and its fork Forgejo, which sends Gitea's headers too. The rules follow recorded
+ * deliveries of Gitea 1.25.
+ *
+ * <p>Each webhook and each replay has a delivery id of its own, so the event id is a hash of type
+ * and body.
+ */
+public final class GiteaProvider implements Provider {
+  /** The provider's name. */
+  public static final String NAME = "gitea";
+
+  /** The header with the event type. It tells Gitea from GitHub, whose headers Gitea also sends. */
+  public static final String EVENT = "X-Gitea-Event";
+
+  private static final String DELIVERY = "X-Gitea-Delivery";
+  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    Optional<String> type = delivery.headers().first(EVENT);
+    return Labels.isLabel(type.orElse(null))
+        ? Identification.byContent(delivery, DELIVERY, EVENT, type)
+        : new Identification.Unidentified(Labels.errorMessage("header " + EVENT, type.isEmpty()));
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return GiteaPayloads.requiredFields(eventType);
+  }
+
+  @Override
+  public Optional<String> mainObject(String eventType) {
+    return GitHubPayloads.mainObject(GiteaPayloads.gitHubType(eventType));
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    String gitHubType = GiteaPayloads.gitHubType(eventType);
+    ExtractedEvent event =
+        GitHubPayloads.extract(gitHubType, GiteaPayloads.translate(eventType, fields));
+    // A push has only the dates of its commits, and so may a release.
+    boolean hasTime = !gitHubType.equals("push") && !gitHubType.equals("release");
+    return new ExtractedEvent(
+        event.subject(), hasTime ? event.time() : Optional.empty(), Credit.NOTHING);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    Fields fields = GiteaPayloads.translate(event.type(), event.fields());
+    return GiteaObjects.read(
+        new ParsedEvent(event.identity(), event.receipt(), event.subject(), event.time(), fields));
+  }
+
+  @Override
+  public String defaultBranch(Fields fields) {
+    return fields.firstText("repository.default_branch", "run.repository.default_branch");
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    return Map.of(
+        EVENT,
+        webhook.eventType(),
+        DELIVERY,
+        webhook.deliveryId(),
+        SIGNATURE.header(),
+        HubSignature.sign(webhook.body(), secret));
+  }
+}
