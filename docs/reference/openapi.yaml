@@ -64,7 +64,7 @@ components:
         title: {type: [string, "null"], minLength: 1, maxLength: 300, examples: [Checkout fails]}
         severity: {type: [string, "null"], minLength: 1, maxLength: 300, examples: [high]}
         deployment: {type: [string, "null"], minLength: 1, maxLength: 255, examples: [build-812], description: The id of the deployment that caused it.}
-        status: {type: [string, "null"], enum: [void, null], examples: [null]}
+        status: {type: [string, "null"], enum: [reopened, void, null], examples: [null], description: Only reopened undoes a resolution. It excludes resolved_at.}
         url: {type: [string, "null"], pattern: '^https?://\S+$', maxLength: 2048, examples: ["https://status.example.org/7"]}
     Receipt:
       type: object

@@ -123,7 +123,8 @@ class OpenApiTest {
           .as(named)
           .isEqualTo(isFreeText);
       for (JsonNode value : limits.path("enum")) {
-        assertThat(error(type, example(type).set(name, value))).isEmpty();
+        ObjectNode unresolved = example(type).without("resolved_at");
+        assertThat(error(type, unresolved.set(name, value))).isEmpty();
       }
       if (limits.has("maxLength")) {
         String start = limits.at("/examples/0").asText();

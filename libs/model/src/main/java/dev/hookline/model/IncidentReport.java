@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An incident that was reported to the API. If several reports have the same id, a void report
- * wins, and otherwise the newest report. A retry keeps the time of its first receipt.
+ * wins, and otherwise the newest report. An open report wins over a resolved report only if it has
+ * the status reopened. A retry keeps the time of its first receipt.
  *
  * @param id the sender's id, unique in the organisation
  * @param severity as reported; may be empty

@@ -41,6 +41,14 @@ public final class Versions {
     return Long.MAX_VALUE - latest(time, 0, hash);
   }
 
+  /**
+   * Returns a version that makes the latest state win, but loses to each version from {@link
+   * #latest} with a time after 1978. It gives up 4 bits of the hash for that.
+   */
+  public static long provisional(Instant time, long hash) {
+    return latest(time, 0, hash) >>> 4;
+  }
+
   /** Prefixes a hash with a sequence number, modulo 1,024, so that the higher number wins a tie. */
   public static long withSequence(long sequence, long hash) {
     return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);

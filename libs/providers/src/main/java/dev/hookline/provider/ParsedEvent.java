@@ -58,6 +58,11 @@ public record ParsedEvent(
     return origin(Versions.earliest(at, hash()));
   }
 
+  /** Returns an origin whose version loses to every {@link #latest}, and to a later time. */
+  public Origin provisional(Instant at) {
+    return origin(Versions.provisional(at, hash()));
+  }
+
   private long hash() {
     return Versions.hash(receipt.contentHash(), identity.eventId());
   }

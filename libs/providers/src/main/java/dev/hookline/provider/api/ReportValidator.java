@@ -79,7 +79,7 @@ final class ReportValidator {
               new Field("title", false, TEXT),
               new Field("severity", false, TEXT),
               new Field("deployment", false, ID),
-              new Field("status", false, oneOf(Reports.VOID)),
+              new Field("status", false, oneOf(Reports.REOPENED, Reports.VOID)),
               new Field("url", false, URL)));
 
   private ReportValidator() {}
@@ -107,7 +107,7 @@ final class ReportValidator {
       for (Field field : fields) {
         validateValue(field, values, delivery.receivedAt());
       }
-      validateOrder(values);
+      validateResolution(values);
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(String.valueOf(e.getMessage()));
@@ -157,9 +157,12 @@ final class ReportValidator {
     }
   }
 
-  private static void validateOrder(Map<String, String> values) throws MalformedBodyException {
+  private static void validateResolution(Map<String, String> values) throws MalformedBodyException {
     String opened = values.get("opened_at");
     String resolved = values.get("resolved_at");
+    if (resolved != null && Reports.REOPENED.equals(values.get("status"))) {
+      throw error("status", "is 'reopened', but the report has 'resolved_at'; remove one");
+    }
     if (opened != null && resolved != null && time(resolved).isBefore(time(opened))) {
       throw error("resolved_at", "is before 'opened_at'; check both times and their offsets");
     }

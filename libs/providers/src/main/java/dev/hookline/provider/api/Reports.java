@@ -16,6 +16,7 @@ import java.util.Optional;
 final class Reports {
   static final String DEPLOYMENT = "deployment";
   static final String INCIDENT = "incident";
+  static final String REOPENED = "reopened";
   static final String VOID = "void";
 
   static final PathTree FIELDS = PathTree.of(ReportValidator.fieldNames());
@@ -65,8 +66,12 @@ final class Reports {
   private static ModelObject incident(ParsedEvent event, Instant openedAt) {
     Fields fields = event.fields();
     Optional<Instant> resolvedAt = fields.time("resolved_at");
+    // An opening may arrive after its resolution. Only the status "reopened" undoes a resolution.
+    boolean isOpening = resolvedAt.isEmpty() && fields.string("status").isEmpty();
     return new IncidentReport(
-        origin(event, resolvedAt.isPresent()),
+        isOpening
+            ? event.provisional(event.receipt().receivedAt())
+            : origin(event, resolvedAt.isPresent()),
         fields.string("id"),
         fields.string("service"),
         fields.string("title"),

@@ -10,6 +10,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.Versions;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventLoader;
 import java.time.Instant;
@@ -109,6 +110,29 @@ class ApiProviderTest {
         .doesNotHaveDuplicates();
   }
 
+  @Test
+  void onlyTheStatusReopenedUndoesAResolution() {
+    String resolved = OPENED + ",'resolved_at':'2026-03-02T11:00:00Z'";
+    Instant late = Instant.parse("2099-01-01T00:00:00Z");
+    long storedByFirstRelease = Versions.latest(TEN, 1, 0);
+
+    assertThat(
+            List.of(
+                incidentVersion(OPENED, late),
+                incidentVersion(OPENED + ",'title':'Corrected'", late.plusMillis(1)),
+                storedByFirstRelease,
+                incidentVersion(resolved, NOW),
+                incidentVersion(OPENED + ",'status':'reopened'", NOW.plusMillis(1)),
+                incidentVersion(resolved + ",'title':'Again'", NOW.plusMillis(2)),
+                incidentVersion(OPENED + ",'status':'void'", TEN)))
+        .isSorted()
+        .doesNotHaveDuplicates();
+  }
+
+  private static long incidentVersion(String fields, Instant receivedAt) {
+    return object("incident", fields, receivedAt).origin().version();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -123,6 +147,7 @@ class ApiProviderTest {
           deployment | ,'at':'2026-03-03T12:00:01Z'| field 'at' is over a day after now
           deployment | ,                           | not well-formed JSON
           incident   | ,'opened_at':'2026-03-02T10:00:00Z','resolved_at':'2026-03-02T10:30:00+01:00' | is before 'opened_at'
+          incident   | ,'opened_at':'2026-03-02T10:00:00Z','resolved_at':'2026-03-02T10:30:00Z','status':'reopened' | remove one
           ""         | ""                          | /api/{org}/deployments
           """)
   void saysWhatIsWrongWithAReport(String type, String more, String expected) {
