@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       ConnectGiteaCommand.class,
       ConnectSecretCommand.Jira.class,
       ConnectSecretCommand.PagerDuty.class,
+      ConnectFluxCommand.class,
       ConnectSecretCommand.Api.class,
       ConnectSecretCommand.Git.class
     },

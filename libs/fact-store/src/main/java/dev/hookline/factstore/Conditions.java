@@ -44,10 +44,10 @@ final class Conditions {
     return format(template, queries.toArray());
   }
 
-  /** ClickHouse converts the values to the type of the column. */
+  /** ClickHouse converts the values to the type of the column, which may be an expression. */
   static Sql in(String column, Collection<String> values) {
-    return Sql.of("%1$s IN {%1$s_values:Array(String)}".formatted(column))
-        .bind(column + "_values", values);
+    String parameter = column.replaceAll("\\W", "") + "_values";
+    return Sql.of("%s IN {%s:Array(String)}".formatted(column, parameter)).bind(parameter, values);
   }
 
   static Sql repositories(Collection<RepositoryKey> keys) {

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * A table of objects, and the id by which changed objects are read again.
  *
  * @param group the table whose ids these are. A job changes its run, and a transition its issue.
- * @param idColumn a column of the sorting key, so no newer version of an object has another id
+ * @param idColumn a column or an expression of the sorting key, so no newer version of an object
+ *     has another id
  */
 record InputTable<T extends ModelObject>(
     Class<T> type, String name, String group, String idColumn, Function<T, ?> id) {
@@ -57,7 +58,7 @@ record InputTable<T extends ModelObject>(
           table(Repository.class, "repo_id", Repository::repoId),
           table(TeamChange.class, "event_id", change -> change.origin().eventId()),
           table(Incident.class, "id", Incident::id),
-          table(DeploymentReport.class, "id", DeploymentReport::id),
+          table(DeploymentReport.class, ReportSelection.CHANGED_ID, ReportSelection::changedId),
           table(IncidentReport.class, "id", IncidentReport::id));
 
   private static final List<InputTable<?>> GROUPED =

@@ -5,6 +5,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.facts.scope.ScopeRouter;
+import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
@@ -77,6 +78,7 @@ final class Selections {
       ObjectReader reader, Catalog catalog, ChangedIds changed) {
     Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
     InputTable.SHARED.forEach(table -> conditions.put(table.type(), Conditions.ALL));
+    conditions.put(DeploymentReport.class, ReportSelection.condition(changed));
     List<String> words = new ArrayList<>(catalog.incidents().labels().requiredTexts());
     words.addAll(catalog.incidents().types().requiredTexts());
     Sql incidents = MAY_BE_INCIDENT.bind("words", words);

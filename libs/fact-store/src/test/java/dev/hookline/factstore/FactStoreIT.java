@@ -9,6 +9,7 @@ import dev.hookline.model.IncidentReport;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Reconciliations;
 import dev.hookline.model.Repository;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
@@ -375,6 +376,36 @@ class FactStoreIT extends FactStoreFixture {
 
     assertThat(run(TITLES)).containsExactly("first", "by somebody");
     assertThat(steps).containsOnly("issues/github/8", "insert");
+  }
+
+  @Test
+  void repeatsOfFluxCostNoComputationUntilALateEventMakesOneARollback() {
+    insert(reconciled(0, "aaaaaaa"));
+    assertThat(store.catchUp()).isEmpty();
+    steps.clear();
+    insert(reconciled(20, "aaaaaaa"), reconciled(30, "aaaaaaa"));
+    store.update();
+    assertThat(steps).isEmpty();
+
+    insert(reconciled(10, "bbbbbbb"), report("success"));
+    assertThat(store.catchUp()).isEmpty();
+
+    assertThat(
+            run(
+                "SELECT method, sha, is_rollback FROM fact_deployments FINAL ORDER BY method, created_at"))
+        .containsExactly(
+            "api\t\\N\tfalse",
+            "flux\taaaaaaa\tfalse",
+            "flux\tbbbbbbb\tfalse",
+            "flux\taaaaaaa\ttrue");
+    assertCurrent();
+  }
+
+  private DeploymentReport reconciled(int second, String commit) {
+    Instant at = TIME.plusSeconds(second);
+    Origin origin = new Origin("acme", "flux", "e" + ++version, version);
+    String id = Reconciliations.id("0123456789ab", at);
+    return new DeploymentReport(origin, id, "cart", "", commit, "prod", "success", at, "", "");
   }
 
   private static void issues(String repoId, long count, boolean deleted) {

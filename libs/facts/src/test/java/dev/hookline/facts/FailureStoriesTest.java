@@ -17,6 +17,30 @@ class FailureStoriesTest {
   private static final String GITOPS =
       "services: {shop: {repository: acme/shop, deployed_from: {repository: acme/fleet, path: shop}}}";
 
+  @Test
+  void fluxDeploysAServiceOnlyWithAChangeOfItsManifests() {
+    Story story = new Story("github");
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    story.in(2, "acme/fleet", "main");
+    story.push("main", commit("f1", "Deploy " + sha("m1"), "shop/app.yaml"));
+    story.push("main", commit("f2", "Scale the cart", "cart/app.yaml"));
+    story.push("main", commit("f3", "Deploy " + sha("m2"), "shop/app.yaml"));
+    for (String manifests : new String[] {"f1", "f1", "f2", "f3", "f3", "f2"}) {
+      story.webhook(
+          "flux",
+          "ReconciliationSucceeded",
+          """
+          {"involvedObject": {"kind": "Kustomization", "name": "shop"}, "timestamp": "NOW",
+           "reason": "ReconciliationSucceeded", "metadata": {"revision": "main@sha1:%s"}}"""
+              .formatted(sha(manifests)));
+    }
+
+    assertThat(story.rows(GITOPS).all(DeploymentFact.class))
+        .extracting(row -> row.stability().failure())
+        .containsExactly(null, "rolled back", null);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"github", "gitlab"})
   void aRollbackFailsWhatItReplacesAndTheRedeploymentIsANewRollout(String source) {

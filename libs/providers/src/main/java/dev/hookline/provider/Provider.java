@@ -107,6 +107,15 @@ public interface Provider {
   }
 
   /**
+   * Validates a payload in the job, before {@link #extract} and {@link #objects} read it.
+   *
+   * @return the reason to store it as a reject, which must not quote it; empty if it is readable
+   */
+  default Optional<String> validatePayload(String eventType, Fields fields) {
+    return Optional.empty();
+  }
+
+  /**
    * Extracts the subject, time and metric counts from a payload. The event type may be unknown.
    *
    * @param fields the values of the {@link #requiredFields}

@@ -1,6 +1,7 @@
 package dev.hookline.provider;
 
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.provider.flux.FluxProvider;
 import dev.hookline.provider.git.GitProvider;
 import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
@@ -24,6 +25,7 @@ public final class Providers {
           new JiraProvider(),
           new PagerDutyProvider(),
           new StandardWebhooksProvider(),
+          new FluxProvider(),
           new ApiProvider(),
           new GitProvider());
 

@@ -56,6 +56,10 @@ public final class WebhookNormalizer implements Normalizer {
     if (error.isPresent()) {
       return error.get();
     }
+    Optional<String> reason = provider.validatePayload(eventType, fields);
+    if (reason.isPresent()) {
+      return new Unreadable(RejectReason.UNREADABLE_PAYLOAD, reason.get());
+    }
     ExtractedEvent extracted = provider.extract(eventType, fields);
     EventTime time = eventTime(extracted.time(), record.receivedAt());
     Receipt receipt = receipt(record, partition, offset);

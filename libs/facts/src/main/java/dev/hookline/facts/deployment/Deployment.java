@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * An attempt to deploy a commit, found by any rule.
  *
- * @param method deployment_status, workflow, release, tag, merge or api
+ * @param method deployment_status, workflow, release, tag, merge, api or flux
  * @param environment may be empty
  * @param createdAt when it began
  */

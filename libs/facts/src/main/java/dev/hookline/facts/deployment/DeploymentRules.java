@@ -3,6 +3,7 @@ package dev.hookline.facts.deployment;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.graph.History;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Reconciliations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -63,11 +64,11 @@ final class DeploymentRules {
     return deployments;
   }
 
-  /** Returns the deployment that a report to the API stands for. */
+  /** Returns the deployment that a report stands for. */
   Deployment fromReport(DeploymentReport report, String commit) {
     return new Deployment(
         report.origin().source(),
-        "api",
+        Reconciliations.includes(report) ? "flux" : "api",
         report.id(),
         report.environment(),
         environments.decide(report.environment()),

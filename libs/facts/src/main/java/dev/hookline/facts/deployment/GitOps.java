@@ -43,12 +43,14 @@ final class GitOps {
 
   /**
    * Takes the next deployment, in the order of success. Returns nothing if it brings no change of
-   * the service's manifests. A report to the API names its service, so it always counts.
+   * the service's manifests. A report to the API names its service, so it always counts. Flux
+   * reports each commit of the manifests for every service.
    */
   Optional<Deployment> next(Deployment deployment) {
     boolean isReport = deployment.method().equals("api");
+    boolean isOfFlux = deployment.method().equals("flux");
     String sha = manifests.graph().expand(deployment.code().sha());
-    if (isReport && !manifests.graph().isKnown(sha)) {
+    if ((isReport || isOfFlux) && !manifests.graph().isKnown(sha)) {
       return Optional.of(deployment);
     }
     Optional<String> codeSha =
@@ -57,7 +59,8 @@ final class GitOps {
       String unchanged = deployment.isLive() ? environmentOf(deployment).live : "";
       return Optional.of(deployment.withCode(deployment.source(), codeSha.orElse(unchanged)));
     }
-    return codeSha.map(commit -> deployment.withCode(code.repository().source(), commit));
+    String source = isOfFlux ? deployment.source() : code.repository().source();
+    return codeSha.map(commit -> deployment.withCode(source, commit));
   }
 
   /** A deployment that did not go live in production is judged by its own commit alone. */

@@ -228,7 +228,7 @@ public final class Services {
     services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
     NavigableSet<String> commits = new TreeSet<>();
     reports.forEach(report -> commits.add(report.commit()));
-    for (DeploymentReport report : reports) {
+    for (DeploymentReport report : RepeatedRevisions.drop(reports)) {
       String name = directory.serviceOf(report);
       Service service = byName.get(ServiceDirectory.lower(name));
       if (service == null) {

@@ -36,7 +36,7 @@ public record DeploymentFact(
   /**
    * How a deployment was found, and how events and other rows refer to it.
    *
-   * @param method deployment_status, workflow, release, tag, merge or api
+   * @param method deployment_status, workflow, release, tag, merge, api or flux
    * @param deploymentKey opaque id, unique in the organisation
    * @param entityId entity_id of its events, such as deployment:1234; for a workflow run, the
    *     entity_id of its first attempt

@@ -124,7 +124,20 @@ record SourceGuide(
                       "POST to /api/ORG/deployments.",
                       FREQUENCY,
                       LEAD_TIME),
-                  kind("Incidents", "incident", "POST to /api/ORG/incidents.", FAILURES))));
+                  kind("Incidents", "incident", "POST to /api/ORG/incidents.", FAILURES))),
+          new SourceGuide(
+              "flux",
+              "Flux",
+              "hookline connect flux %s",
+              "Deployments of Kustomizations and HelmReleases.",
+              "",
+              List.of(
+                  kind(
+                      "Successful reconciliations",
+                      "(Reconciliation|Install|Upgrade)Succeeded",
+                      "List your services in the Alert's eventSources.",
+                      FREQUENCY,
+                      LEAD_TIME))));
 
   /** Returns a source whose events count for no metric, such as Standard Webhooks. */
   static SourceGuide other(String name) {

@@ -22,6 +22,7 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
           "release", "A release",
           "tag", "A tag",
           "merge", "A merge",
+          "flux", "An event of Flux",
           "api", "A report to the API");
 
   TracePage page(List<TracePage.Offer> corrections) {

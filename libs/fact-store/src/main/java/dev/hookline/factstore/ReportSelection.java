@@ -1,0 +1,59 @@
+package dev.hookline.factstore;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Reconciliations;
+import java.util.Comparator;
+import java.util.Set;
+
+/**
+ * Selects the reports of deployments, without Flux's repeats within a day. The rules would drop
+ * these repeats too, but one Kustomization sends up to half a million in a year.
+ *
+ * <p>A late report can turn the next report from a repeat into a rollback. So the reports with one
+ * {@link Reconciliations day and target} share their changed id, and are read again together.
+ */
+final class ReportSelection {
+  /** {@link #changedId} in SQL. */
+  static final String CHANGED_ID =
+      "if(source = 'flux', left(id, " + Reconciliations.PREFIX_LENGTH + "), id)";
+
+  private static final String WITHOUT_REPEATS =
+      """
+      (source != 'flux' AND %s) OR (source = 'flux' AND id IN (
+          SELECT id FROM (
+              SELECT id, cityHash64(%s, if(commit = '', deployed_version, commit)) AS state,
+                  lagInFrame(state) OVER (ORDER BY id ROWS 1 PRECEDING) AS previous_state
+              FROM deployment_reports FINAL
+              WHERE org = {org:String} AND source = 'flux' AND %s AND %s)
+          WHERE state != previous_state))""";
+
+  private ReportSelection() {}
+
+  static String changedId(DeploymentReport report) {
+    return Reconciliations.includes(report)
+        ? report.id().substring(0, Reconciliations.PREFIX_LENGTH)
+        : report.id();
+  }
+
+  /** The primary index cannot use {@link #CHANGED_ID}, so the condition also bounds the id. */
+  static Sql condition(ChangedIds changed) {
+    InputTable<?> table = InputTable.of(DeploymentReport.class);
+    boolean readsAll = changed.overflowed().contains(table.group());
+    Set<String> ids = changed.idsOf(table.group());
+    return Conditions.format(
+        WITHOUT_REPEATS,
+        readsAll ? Conditions.ALL : Conditions.in("id", ids),
+        CHANGED_ID,
+        readsAll ? Conditions.ALL : fromFirstDay(ids),
+        changed.condition(table));
+  }
+
+  private static Sql fromFirstDay(Set<String> changedIds) {
+    return changedIds.stream()
+        .filter(id -> id.length() == Reconciliations.PREFIX_LENGTH)
+        .min(Comparator.naturalOrder())
+        .map(first -> Sql.of("id >= {first_id:String}").bind("first_id", first))
+        .orElse(Sql.of("false"));
+  }
+}

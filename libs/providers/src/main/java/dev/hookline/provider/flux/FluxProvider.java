@@ -1,0 +1,108 @@
+package dev.hookline.provider.flux;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Reconciliations;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Flux's provider {@code generic-hmac}, from the sources of its notification controller. The event
+ * type is the body's {@code reason}. Flux sends no id and retries with the same bytes, so the event
+ * id is a hash of type and body.
+ */
+public final class FluxProvider implements Provider {
+  private static final HubSignature SIGNATURE = new HubSignature("X-Signature");
+  private static final String REQUEST_ID = "X-Request-Id";
+  private static final String REASON = "reason";
+
+  @Override
+  public String name() {
+    return Reconciliations.SOURCE;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE
+        .validateHeader(headers)
+        .map(error -> error + "; Flux's Provider needs the type generic-hmac");
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  }
+
+  /** Also accepts a body without a reason, so that the job stores it as a reject. */
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    String type =
+        FieldReader.readFirst(contentType, delivery.body(), REASON)
+            .filter(Labels::isLabel)
+            .orElse("unknown");
+    return new Identification.Identified(
+        ContentHash.ofEvent(type, delivery.body()),
+        "",
+        delivery.headers().first(REQUEST_ID).filter(Labels::isLabel).orElse(""),
+        type);
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return ContentHash.ofEvent(webhook.eventType(), webhook.body());
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(REASON);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return FluxDeployments.FIELDS;
+  }
+
+  @Override
+  public Optional<String> validatePayload(String eventType, Fields fields) {
+    String reason = fields.string(REASON);
+    return Labels.isLabel(reason)
+        ? FluxDeployments.validate(eventType, fields)
+        : Optional.of(Labels.errorMessage("'reason'", reason.isEmpty()));
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return new ExtractedEvent(
+        new Subject("", 0, "", Actor.NONE, ""), fields.time("timestamp"), Credit.NOTHING);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return FluxDeployments.read(event);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    String signature = HubSignature.sign(webhook.body(), secret);
+    return Map.of(SIGNATURE.header(), signature, REQUEST_ID, webhook.deliveryId());
+  }
+}
