@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>importer</artifactId>
-  <description>Imports history from the APIs of GitHub and Jira, and reconciles missed deliveries.</description>
+  <description>Imports history from the APIs of GitHub, GitLab and Jira, and reconciles missed deliveries.</description>
 
   <properties>
     <test.forks>1</test.forks>

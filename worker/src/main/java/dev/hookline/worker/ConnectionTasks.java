@@ -115,6 +115,14 @@ final class ConnectionTasks implements PeriodicTask {
   private List<TaskRunner> startGitLab(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
     Optional<ApiConfig.GitLab> gitlab = store.read(key, "api", ApiConfig.GitLab.class);
     List<TaskRunner> runners = new ArrayList<>();
+    if (gitlab.isPresent()) {
+      runners.add(
+          new TaskRunner(
+              "import-gitlab-" + key.org(),
+              () -> importTask(key, webhook),
+              ImportTask.POLL_INTERVAL,
+              Duration.ZERO));
+    }
     if (gitlab.isPresent() && webhook.url().isPresent()) {
       runners.add(
           new TaskRunner(

@@ -9,7 +9,10 @@ import dev.hookline.importer.Importer;
 import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.GitLabApi;
 import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.importer.gitlab.GitLabImport;
+import dev.hookline.provider.gitlab.GitLabProvider;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports a connected GitHub: everything at first, then what has changed. An import is due after
- * the interval, and a full one after each {@code hookline connect github}.
+ * Imports a connected GitHub or GitLab: everything at first, then what has changed. An import is
+ * due after the interval, and a full one after each {@code hookline connect}.
  */
 final class ImportTask implements PeriodicTask {
 
@@ -33,8 +36,8 @@ final class ImportTask implements PeriodicTask {
   private static final Duration INTERVAL_WITH_WEBHOOKS = Duration.ofDays(1);
 
   /**
-   * Replaces GitHub's days of redelivery if the connection has no webhook. Otherwise one delivery
-   * of the past, such as a ping, would leave the last days to a reconcile that never runs.
+   * Replaces the provider's days of redelivery if the connection has no webhook. Otherwise one
+   * delivery of the past, such as a ping, would leave the last days to a reconcile that never runs.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
 
@@ -100,20 +103,32 @@ final class ImportTask implements PeriodicTask {
   }
 
   private ImportPlan plan(boolean hasWebhook) {
-    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
-    GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
-    ImportPlan plan = GitHubImport.plan(api, List.of(), Instant.EPOCH);
+    ImportPlan plan = key.source().equals(GitLabProvider.NAME) ? planGitLab() : planGitHub();
     return hasWebhook
         ? plan
         : new ImportPlan(
             plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps(), plan.ping());
   }
 
+  private ImportPlan planGitHub() {
+    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
+    GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
+    return GitHubImport.plan(api, List.of(), Instant.EPOCH);
+  }
+
+  private ImportPlan planGitLab() {
+    ApiConfig.GitLab gitlab = store.read(key, "api", ApiConfig.GitLab.class).orElseThrow();
+    GitLabApi api = new GitLabApi(gitlab, key.org(), Sleeper.SYSTEM, LOG::info);
+    return GitLabImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
+  }
+
   @Override
   public String warning() {
     return ImportCheckpoint.read(store, key)
         .flatMap(ImportCheckpoint::skipped)
-        .map(skipped -> skipped + "; fix that, then run 'hookline connect github' again")
+        .map(
+            skipped ->
+                skipped + "; fix that, then run 'hookline connect " + key.source() + "' again")
         .orElse("");
   }
 }

@@ -21,8 +21,10 @@ import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.GitLabApi;
 import dev.hookline.importer.api.JiraApi;
 import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.importer.gitlab.GitLabImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.Outbox;
@@ -45,7 +47,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description =
-        "Read history from GitHub, Jira or a clone, and send the events that are missing.",
+        "Read history from GitHub, GitLab, Jira or a clone, and send the events that are missing.",
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md.",
@@ -61,14 +63,14 @@ public final class ImportCommand implements Callable<Integer> {
   @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
-  @Parameters(paramLabel = "SOURCE", arity = "0..1", description = "github or jira.")
+  @Parameters(paramLabel = "SOURCE", arity = "0..1", description = "github, gitlab or jira.")
   private String source = "";
 
   @Option(
       names = {"--repos", "--projects"},
       split = ",",
       paramLabel = "NAME",
-      description = "Only these repositories or Jira projects.")
+      description = "Only these repositories or projects.")
   private List<String> names = new ArrayList<>();
 
   @Option(
@@ -80,7 +82,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Option(
       names = "--jobs",
-      description = "Also read the jobs of all workflow runs: one request for each run.")
+      description = "Also read the jobs of all workflow runs. At GitHub, each run costs a request.")
   private boolean jobs;
 
   @Option(
@@ -196,10 +198,17 @@ public final class ImportCommand implements Callable<Integer> {
               names,
               since.atStartOfDay(ZoneOffset.UTC).toInstant(),
               jobs);
+      case "gitlab" ->
+          GitLabImport.plan(
+              new GitLabApi(config.gitlab(), org, Sleeper.SYSTEM, terminal::log),
+              names,
+              since.atStartOfDay(ZoneOffset.UTC).toInstant(),
+              jobs);
       case "jira" ->
           JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::log), names, since);
       default ->
-          throw HooklineException.error("SOURCE must be github or jira; got '" + source + "'");
+          throw HooklineException.error(
+              "SOURCE must be github, gitlab or jira; got '" + source + "'");
     };
   }
 }

@@ -43,6 +43,12 @@ public final class KnownEvents {
       WHERE org = {org:String} AND source = {source:String} AND payload IS NOT NULL
           AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')""";
 
+  /** Version 0.1.0 stored GitLab's events without keys. */
+  private static final String EVENTS_WITHOUT_KEYS =
+      """
+      SELECT event_type, payload FROM normalized_events FINAL PREWHERE empty(import_keys)
+      WHERE org = {org:String} AND source = {source:String} AND source = 'gitlab' AND payload IS NOT NULL""";
+
   /** By key, the number of stored events that were not matched yet. */
   private final Map<Long, Integer> unmatched = new HashMap<>();
 
@@ -62,11 +68,13 @@ public final class KnownEvents {
     clickHouse.rows(
         Sql.of(STORED_KEYS).bindAll(parameters),
         row -> known.addStored(row.get(0).asLong(), row.get(1).asBoolean()));
-    clickHouse.rows(
-        Sql.of(REPLAYABLE_REJECTS).bindAll(parameters),
-        row ->
-            keys.of(row.get(0).asText(), row.get(1).asText())
-                .forEach(key -> known.addStored(key.number(), false)));
+    for (String payloads : List.of(REPLAYABLE_REJECTS, EVENTS_WITHOUT_KEYS)) {
+      clickHouse.rows(
+          Sql.of(payloads).bindAll(parameters),
+          row ->
+              keys.of(row.get(0).asText(), row.get(1).asText())
+                  .forEach(key -> known.addStored(key.number(), false)));
+    }
     clickHouse.rows(
         Sql.of(FIRST_WEBHOOK).bindAll(parameters),
         row -> known.firstWebhook = Instant.ofEpochSecond(row.get(0).asLong()));

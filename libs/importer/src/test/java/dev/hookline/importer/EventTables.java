@@ -1,5 +1,6 @@
 package dev.hookline.importer;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -97,6 +98,13 @@ public final class EventTables implements AutoCloseable {
                 .append(parts[1]);
           }
         });
+  }
+
+  void applyCatalog(String org, JsonNode catalog) {
+    if (catalog.isObject()) {
+      Sql insert = Sql.of("INSERT INTO catalogs SELECT {org:String}, {document:String}, 1");
+      writer.execute(insert.bind("org", org).bind("document", catalog.toString()));
+    }
   }
 
   /** Does the worker's part. */

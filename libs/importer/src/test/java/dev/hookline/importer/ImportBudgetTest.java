@@ -7,8 +7,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.GitLabProjects;
+import dev.hookline.importer.fake.GitLabWebhooks;
 import dev.hookline.importer.fake.RecordedApi;
 import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedRepository;
+import dev.hookline.simulator.organisation.User;
+import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +62,7 @@ class ImportBudgetTest {
               .takeWhile(step -> !step.name().startsWith("review comments"))
               .toList();
 
-      run(plan, dora, Instant.EPOCH);
+      run(plan, dora, Instant.EPOCH, CATALOG);
       assertThat(cost("DORA", api)).isLessThan(BUDGET_PER_HOUR);
       assertThat(sent)
           .containsEntry("pull_request", 200 * REPOSITORIES)
@@ -63,7 +70,7 @@ class ImportBudgetTest {
           .containsEntry("workflow_run", 150 * REPOSITORIES);
 
       sent.remove("workflow_run");
-      run(plan, plan.steps().subList(dora.size(), plan.steps().size()), Instant.EPOCH);
+      run(plan, plan.steps().subList(dora.size(), plan.steps().size()), Instant.EPOCH, CATALOG);
       assertThat(cost("all but the jobs", api)).isLessThan(4 * BUDGET_PER_HOUR);
       assertThat(sent)
           .containsEntry("workflow_run", 1_530 * REPOSITORIES)
@@ -71,8 +78,63 @@ class ImportBudgetTest {
 
       api.restRequests.set(0);
       api.graphQlPoints.set(0);
-      run(plan, plan.steps(), END.plus(Duration.ofDays(1)));
+      run(plan, plan.steps(), END.plus(Duration.ofDays(1)), CATALOG);
       assertThat(cost("a repeated import", api)).isLessThan(BUDGET_PER_HOUR / 2);
+    }
+  }
+
+  @Test
+  void doraOfAGitLabGroupFitsIntoOneHour() {
+    try (FakeApiServer server = new FakeApiServer(END.plus(Duration.ofDays(2)))) {
+      GitLabProjects gitlab = new GitLabProjects(server);
+      List<Webhook> history = new ArrayList<>();
+      SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, history::add);
+      for (int i = 0; i < REPOSITORIES; i++) {
+        workOnProject(acme.repository("team/" + i), acme.user("ada"), acme.user("grace"));
+        GitLabWebhooks.of(history).forEach(gitlab::apply);
+        history.clear();
+      }
+      ImportPlan plan = gitlab.plan(/* jobs= */ false);
+
+      run(
+          plan,
+          plan.steps().stream().takeWhile(step -> !step.name().startsWith("pipelines")).toList(),
+          Instant.EPOCH,
+          Catalog.DEFAULT);
+      System.out.printf("DORA of %s projects: %s requests%n", REPOSITORIES, server.requests);
+      assertThat(server.requests.getAndSet(0)).isLessThan(BUDGET_PER_HOUR);
+      assertThat(sent)
+          .containsEntry("merge_request", 300 * REPOSITORIES)
+          .containsEntry("push", 200 * REPOSITORIES)
+          .containsEntry("deployment", 150 * REPOSITORIES)
+          .containsEntry("issue", 20 * REPOSITORIES);
+
+      run(plan, plan.steps(), END.plus(Duration.ofDays(1)), Catalog.DEFAULT);
+      System.out.printf("a repeated import: %s requests%n", server.requests);
+      assertThat(server.requests.get()).isLessThan(BUDGET_PER_HOUR / 2);
+    }
+  }
+
+  /** Makes 100 merge requests with 3 pushes each, 150 deployments and 10 incidents. */
+  private static void workOnProject(SimulatedRepository project, User author, User reviewer) {
+    for (int i = 0; i < 100; i++) {
+      Instant at = END.minus(Duration.ofDays(100 - i));
+      String branch = "topic-" + i;
+      for (int push = 0; push < 3; push++) {
+        project.push(author, at, branch, project.commit(author, at, "app.txt"));
+      }
+      SimulatedPullRequest request = project.pullRequest(author, at, branch);
+      request.review(reviewer, at.plusSeconds(60), "approved");
+      request.merge(author, at.plusSeconds(120), SimulatedPullRequest.MergeMethod.MERGE);
+      Instant later = at.plusSeconds(180);
+      project.deleteBranch(author, later, branch);
+      project.deploy(later, "staging", project.head()).status(later, "success");
+      if (i % 2 == 0) {
+        project.deploy(later, "production", project.head()).status(later, "success");
+      }
+      if (i % 10 == 0) {
+        project.issue(author, later, "Incident").close(author, later.plusSeconds(600));
+      }
     }
   }
 
@@ -83,7 +145,8 @@ class ImportBudgetTest {
     return Math.max(api.restRequests.get(), api.graphQlPoints.get());
   }
 
-  private void run(ImportPlan plan, List<ImportPlan.Step> steps, Instant changedSince) {
+  private void run(
+      ImportPlan plan, List<ImportPlan.Step> steps, Instant changedSince, Catalog catalog) {
     MissingEvents events =
         new MissingEvents(
             "acme",
@@ -92,7 +155,7 @@ class ImportBudgetTest {
             END.plus(Duration.ofDays(2)),
             delivery -> sent.merge(delivery.eventType(), 1, Integer::sum));
     List<String> skipped = new ArrayList<>();
-    events.begin(new StepRun(CATALOG, changedSince, skipped::add));
+    events.begin(new StepRun(catalog, changedSince, skipped::add));
     steps.forEach(step -> step.work().accept(events));
     assertThat(skipped).isEmpty();
   }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
@@ -130,7 +129,7 @@ class ImportCasesIT {
   /** A case with an {@code earlier} world was also imported a week before. */
   private static void importCase(String name) throws IOException {
     JsonNode given = read(name);
-    applyCatalog(name, given.path("catalog"));
+    tables.applyCatalog(name, given.path("catalog"));
     try (FakeApiServer api = new FakeApiServer(NOW.minus(WEEK))) {
       api.pageSize = 2;
       if (given.has("earlier")) {
@@ -166,7 +165,7 @@ class ImportCasesIT {
     Shipped shipped = way.simulate(Long.getLong("import.seed", 1));
     String name = way.name().toLowerCase(Locale.ROOT);
     for (String org : List.of("-hooked", "-imported", "-repeated")) {
-      applyCatalog(name + org, new YAMLMapper().readTree(shipped.catalog()));
+      tables.applyCatalog(name + org, new YAMLMapper().readTree(shipped.catalog()));
     }
     try (FakeApiServer api = new FakeApiServer(shipped.webhooks().get(0).at())) {
       int left = shipped.webhooks().size();
@@ -207,12 +206,5 @@ class ImportCasesIT {
   private static void importAll(FakeApiServer api, String org) throws IOException {
     ImportPlan plan = GitHubImport.plan(api.client(System.out::println), List.of(), Instant.EPOCH);
     assertThat(tables.runImport(org, plan, directory, any -> {}).skipped()).isEmpty();
-  }
-
-  private static void applyCatalog(String org, JsonNode catalog) {
-    if (catalog.isObject()) {
-      Sql insert = Sql.of("INSERT INTO catalogs SELECT {org:String}, {document:String}, 1");
-      tables.writer.execute(insert.bind("org", org).bind("document", catalog.toString()));
-    }
   }
 }

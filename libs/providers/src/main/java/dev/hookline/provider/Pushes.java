@@ -97,6 +97,24 @@ public final class Pushes {
   }
 
   /**
+   * Returns a key for each commit of a push, because an import may see a push that ends at any of
+   * them.
+   */
+  public static List<EventKey> importKeys(String prefix, Fields fields) {
+    String ref = fields.text("ref");
+    String after = fields.string("after");
+    if (ref.isEmpty() || after.isEmpty()) {
+      return List.of();
+    }
+    String branch = prefix + ":" + EventKey.digest(ref) + ":";
+    return Stream.concat(
+            Stream.of(after), fields.elements(COMMITS).stream().map(commit -> commit.string("id")))
+        .distinct()
+        .map(sha -> new EventKey(branch + sha, 0))
+        .toList();
+  }
+
+  /**
    * Returns the pushed commits, oldest first. A test delivery may list them newest first, and
    * include the commit before the push.
    */

@@ -62,10 +62,21 @@ final class Branches {
     int first = Timeline.countUntil(pushes, BranchPush::at, since);
     int end = endOfPushes(pushes, request);
     int start = Math.max(first, end - 1);
-    while (start > first && !pushes.get(start).created()) {
+    while (start > first && !startsBranch(pushes.get(start))) {
       start--;
     }
     return pushes.subList(start, end);
+  }
+
+  /**
+   * A branch does not start again if it is created with its own earlier commits. It was restored,
+   * or both an import and a webhook report its creation.
+   */
+  private boolean startsBranch(BranchPush push) {
+    return push.created()
+        && push.commits().stream()
+            .flatMap(commit -> history.log().listing(commit.sha()).stream().limit(1))
+            .noneMatch(first -> first.branch().equals(push.branch()) && !first.equals(push));
   }
 
   /**

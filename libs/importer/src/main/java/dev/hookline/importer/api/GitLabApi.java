@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,9 @@ import java.util.stream.Stream;
  */
 public final class GitLabApi {
   private static final String REST = "/api/v4";
+
+  /** An error in one field is accepted after this many attempts. */
+  private static final int MAX_FIELD_FAILURES = 3;
 
   private final String group;
   private final ApiClient client;
@@ -91,5 +97,32 @@ public final class GitLabApi {
                 .filter(number -> !number.isBlank())
                 .map(number -> firstPage + "&page=" + number)
                 .or(page::nextPage));
+  }
+
+  /**
+   * Runs a GraphQL query. GitLab answers a slow query with errors and a part of the data.
+   *
+   * @param request computes the query from the number of failed attempts
+   * @param pointer where the response must have an object
+   * @return the response; each of its {@code errors} is about a field that failed repeatedly
+   */
+  public JsonNode query(IntFunction<String> request, String pointer) {
+    AtomicInteger failureCount = new AtomicInteger();
+    IntFunction<String> attempt =
+        failures -> {
+          failureCount.set(failures);
+          return request.apply(failures);
+        };
+    Predicate<JsonNode> isFinal =
+        body ->
+            (body.has("data") && body.path("errors").isEmpty())
+                || body.at("/errors/0/extensions/code").asText().equals("undefinedField")
+                || (body.at(pointer).isObject() && failureCount.get() >= MAX_FIELD_FAILURES);
+    ApiResponse response = client.send("POST", "/api/graphql", attempt, isFinal);
+    if (!response.body().at(pointer).isObject()) {
+      throw ApiException.permanent(
+          "GraphQL " + response.problem() + "; check the token's role and GitLab's version");
+    }
+    return response.body();
   }
 }

@@ -10,7 +10,7 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.ApiFields;
 import dev.hookline.importer.api.GiteaApi;
-import dev.hookline.importer.github.Commits;
+import dev.hookline.importer.host.Commits;
 import dev.hookline.model.ChangedPaths;
 import dev.hookline.model.Limits;
 import dev.hookline.model.Push;

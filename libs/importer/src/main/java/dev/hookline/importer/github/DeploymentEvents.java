@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.deployment.Environments;
 import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.host.GraphQl;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -190,6 +191,6 @@ final class DeploymentEvents {
         "log_url", node.path("logUrl"),
         "created_at", at,
         "updated_at", node.path("updatedAt"),
-        "creator", GraphQl.account(node.path("creator")));
+        "creator", GraphQlAccounts.account(node.path("creator")));
   }
 }

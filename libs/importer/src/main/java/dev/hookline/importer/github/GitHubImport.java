@@ -27,7 +27,7 @@ public final class GitHubImport {
   /** What the DORA metrics need. */
   private static final List<StepKind> DELIVERY =
       List.of(
-          new StepKind("changes", PushEvents::emitWithPullRequests),
+          new StepKind("changes", GitHubPushSource::emitWithPullRequests),
           new StepKind("deployments", DeploymentEvents::emitAll),
           new StepKind("tags", ReleaseEvents::emitTags),
           new StepKind("releases", ReleaseEvents::emitReleases),

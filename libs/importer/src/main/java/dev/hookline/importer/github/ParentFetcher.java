@@ -11,6 +11,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.host.Commits;
 import dev.hookline.model.Limits;
 import dev.hookline.provider.github.GitHubCommitParents;
 import dev.hookline.provider.github.GitHubProvider;

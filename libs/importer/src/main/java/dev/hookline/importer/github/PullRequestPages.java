@@ -4,13 +4,14 @@ import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
-import static dev.hookline.importer.github.GraphQl.hasNext;
-import static dev.hookline.importer.github.GraphQl.next;
+import static dev.hookline.importer.host.GraphQl.hasNext;
+import static dev.hookline.importer.host.GraphQl.next;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.host.GraphQl;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.importer.host.GraphQl;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +78,7 @@ final class ReleaseEvents {
         tag -> {
           Instant at = time(tag, timeOf(tag));
           ObjectNode push =
-              PushEvents.push(
+              GitHubPushSource.push(
                   "refs/tags/" + text(tag, "/name"), text(tag, "/target/oid"), at, List.of());
           push.withObjectProperty("head_commit").put("id", text(commit(tag), "/oid"));
           repository.emit("push", at, MissingNode.getInstance(), push.put("created", true));

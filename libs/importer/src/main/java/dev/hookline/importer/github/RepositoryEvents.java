@@ -1,19 +1,15 @@
 package dev.hookline.importer.github;
 
-import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.MissingEvents;
-import dev.hookline.importer.StepRun;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
-import java.time.Duration;
+import dev.hookline.importer.host.RepositoryStep;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,22 +28,11 @@ record RepositoryEvents(
     JsonNode repository,
     Instant start,
     MissingEvents events,
-    PullRequestSummaries pullRequests) {
+    PullRequestSummaries pullRequests)
+    implements RepositoryStep {
 
   /** GitHub's status for a page beyond the end of what it lists. */
   private static final int TOO_MANY_PAGES = 422;
-
-  /** Returns the time before which unchanged objects are left out. */
-  Instant since() {
-    return createdSince(Duration.ZERO);
-  }
-
-  /**
-   * Like {@link #since}, for objects that are listed by creation time and can change for a while.
-   */
-  Instant createdSince(Duration changesFor) {
-    return Collections.max(List.of(start, step().changedSince().minus(changesFor)));
-  }
 
   /**
    * Returns whether a pull request or an issue is older than the history. The repository's lists of
@@ -62,20 +47,14 @@ record RepositoryEvents(
     return !isBefore(repository, "/pushed_at", since());
   }
 
-  String name() {
+  @Override
+  public String name() {
     return text(repository, "/full_name");
   }
 
-  String defaultBranch() {
+  @Override
+  public String defaultBranch() {
     return text(repository, "/default_branch");
-  }
-
-  StepRun step() {
-    return events.step();
-  }
-
-  Catalog catalog() {
-    return step().catalog();
   }
 
   String path(String suffix) {
@@ -89,9 +68,10 @@ record RepositoryEvents(
   /**
    * Imports each item of a list. It reports an item that fails, and a list that GitHub truncates.
    */
-  void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
+  @Override
+  public void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
     try {
-      items.forEach(item -> attempt(kind, item, () -> action.accept(item)));
+      RepositoryStep.super.forEach(kind, items, action);
     } catch (ApiException e) {
       if (e.status() != TOO_MANY_PAGES) {
         throw e;
@@ -100,28 +80,10 @@ record RepositoryEvents(
     }
   }
 
-  void attempt(String kind, JsonNode item, Runnable work) {
-    String label = item.path("number").asText(item.path("id").asText(item.path("name").asText()));
-    step().attempt(kind + " " + label, work);
-  }
-
   /** Returns the number at the end of an address such as {@code issue_url}. */
   static String number(JsonNode item, String pointer) {
     String url = text(item, pointer);
     return url.substring(url.lastIndexOf('/') + 1);
-  }
-
-  /** Returns whether the push of a commit to a branch is stored. */
-  boolean isPushed(String branch, String sha) {
-    return events.isStored(
-        "push",
-        object(
-            "repository",
-            object("id", repository.get("id")),
-            "ref",
-            "refs/heads/" + branch,
-            "after",
-            sha));
   }
 
   /** Adds the fields that every webhook has, and emits the event. */

@@ -95,6 +95,12 @@ public final class FakeApiServer implements Sleeper, AutoCloseable {
                   hooks.register(routes);
                   app.register(routes);
                   jira.register(routes);
+                  // GitLabProjects answers these requests, through the field fault.
+                  routes.add(
+                      "GET /api/v4/<path>",
+                      request -> {
+                        throw new HttpResponseException(404, "Not found");
+                      });
                 })
             .start("127.0.0.1", 0);
   }

@@ -1,11 +1,11 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.provider.EventKey;
+import dev.hookline.provider.Pushes;
 import dev.hookline.provider.json.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The import keys of GitHub's events. They use numeric ids, because names and numbers change. */
 public final class GitHubKeys {
@@ -63,7 +63,7 @@ public final class GitHubKeys {
       ids.append(':').append(id);
     }
     if (eventType.equals("push")) {
-      return push("push:" + ids, fields);
+      return Pushes.importKeys("push:" + ids, fields);
     }
     String action = fields.string("action");
     if (action.isEmpty()) {
@@ -82,25 +82,6 @@ public final class GitHubKeys {
       case "membership" -> keyWithoutTime("membership:added" + ids);
       default -> keyWithoutTime(name);
     };
-  }
-
-  /**
-   * Returns a key for each commit of a push, because an import may see a push that ends at any of
-   * them.
-   */
-  private static List<EventKey> push(String prefix, Fields fields) {
-    String ref = fields.text("ref");
-    String after = fields.string("after");
-    if (ref.isEmpty() || after.isEmpty()) {
-      return List.of();
-    }
-    String branch = prefix + ":" + EventKey.digest(ref) + ":";
-    return Stream.concat(
-            Stream.of(after),
-            fields.elements("commits").stream().map(commit -> commit.string("id")))
-        .distinct()
-        .map(sha -> new EventKey(branch + sha, 0))
-        .toList();
   }
 
   private static List<EventKey> changeKey(

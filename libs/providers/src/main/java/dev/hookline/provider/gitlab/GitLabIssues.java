@@ -17,7 +17,7 @@ final class GitLabIssues {
   static final List<String> PATHS =
       PathTree.paths(
           """
-    object_attributes: id iid title description type state url assignee_ids
+    object_attributes: id iid title description type state url assignee_ids is_duplicate
     object_attributes: created_at updated_at closed_at due_date moved_to_id duplicated_to_id
     """);
 
@@ -42,7 +42,9 @@ final class GitLabIssues {
     }
     boolean closed = fields.string("state").equals("closed");
     boolean moved = fields.number("moved_to_id").orElse(0) > 0;
-    boolean duplicate = fields.number("duplicated_to_id").orElse(0) > 0;
+    // An import does not know the id of the original.
+    boolean duplicate =
+        fields.number("duplicated_to_id").orElse(0) > 0 || fields.isTrue("is_duplicate");
     int rank = moved ? StateRank.FINAL : StateRank.of(event.action().equals("opened"), closed);
     String closeReason = duplicate ? "duplicate" : "completed";
     String type = fields.string("type");

@@ -25,7 +25,7 @@ final class GitLabMergeRequests {
     object_attributes: id iid title description author_id state draft work_in_progress url
     object_attributes: created_at updated_at merged_at merge_commit_sha squash_commit_sha
     object_attributes: last_commit.id source_project_id source_branch target_branch
-    object_attributes: assignee_ids reviewer_ids
+    object_attributes: assignee_ids reviewer_ids additions deletions changed_files
     """);
 
   private GitLabMergeRequests() {}
@@ -77,9 +77,10 @@ final class GitLabMergeRequests {
         fields.string("last_commit.id"),
         fields.text("target_branch"),
         /* baseSha= */ "",
-        /* additions= */ null,
-        /* deletions= */ null,
-        /* changedFiles= */ null,
+        // Only an import sends the size.
+        fields.numberOrNull("additions"),
+        fields.numberOrNull("deletions"),
+        fields.numberOrNull("changed_files"),
         fields.text("url"),
         Mentions.parse(fields.text("title") + "\n" + fields.text("description")),
         GitLabIssues.labels(event.fields()),

@@ -6,6 +6,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.OutgoingWebhook;
@@ -35,7 +36,7 @@ public final class GitLabProvider implements Provider {
 
   /**
    * The field that reconcile adds to a recovered body: the time of the original delivery, in ISO
-   * 8601. It replaces the time of receipt.
+   * 8601. It replaces the time of receipt. An import adds it to a push.
    */
   public static final String DELIVERED_AT = "hookline_delivered_at";
 
@@ -116,6 +117,11 @@ public final class GitLabProvider implements Provider {
   @Override
   public List<ModelObject> objects(ParsedEvent event) {
     return GitLabObjects.read(event);
+  }
+
+  @Override
+  public List<EventKey> importKeys(String eventType, Fields fields) {
+    return GitLabKeys.read(eventType, fields);
   }
 
   @Override

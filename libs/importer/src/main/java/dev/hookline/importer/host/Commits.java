@@ -1,4 +1,4 @@
-package dev.hookline.importer.github;
+package dev.hookline.importer.host;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.text;
@@ -21,11 +21,11 @@ public final class Commits {
   /** Keeps a payload far below the gateway's limit. */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
-  private final RepositoryEvents repository;
+  private final PushSource source;
   private final Map<String, ObjectNode> bySha = new HashMap<>();
 
-  Commits(RepositoryEvents repository) {
-    this.repository = repository;
+  Commits(PushSource source) {
+    this.source = source;
   }
 
   boolean contains(String sha) {
@@ -42,27 +42,29 @@ public final class Commits {
       if (!isGone(e)) {
         throw e;
       }
-      repository.step().skip("commit " + head, e.getMessage());
+      source.repository().step().skip("commit " + head, e.getMessage());
     }
   }
 
   private void readPages(String head, Instant since) {
     Set<String> pending = new HashSet<>(Set.of(head));
-    repository.forEach(
-        "commit",
-        repository
-            .list("/commits?sha=" + head + "&since=" + since)
-            .takeWhile(any -> !pending.isEmpty()),
-        commit -> {
-          String sha = text(commit, "/sha");
-          List<String> parents = commit.path("parents").findValuesAsText("sha");
-          pending.remove(sha);
-          parents.stream().filter(parent -> !contains(parent)).forEach(pending::add);
-          bySha.put(sha, toPayload(commit));
-        });
+    source
+        .repository()
+        .forEach(
+            "commit",
+            source.log(head, since).takeWhile(any -> !pending.isEmpty()),
+            commit -> {
+              ObjectNode payload = source.toPayload(commit);
+              String sha = text(payload, "/id");
+              List<String> parents =
+                  payload.path("parents").valueStream().map(JsonNode::asText).toList();
+              pending.remove(sha);
+              parents.stream().filter(parent -> !contains(parent)).forEach(pending::add);
+              bySha.put(sha, payload);
+            });
   }
 
-  /** Converts a commit of the API to the form that a push lists, with its parents. */
+  /** Converts a commit of GitHub or Gitea to the form that a push lists, with its parents. */
   public static ObjectNode toPayload(JsonNode commit) {
     return object(
         "id", text(commit, "/sha"),
@@ -83,7 +85,7 @@ public final class Commits {
     }
   }
 
-  /** GitHub deletes a commit some time after a force push has removed it. */
+  /** A host deletes a commit some time after a force push has removed it. */
   public static boolean isGone(ApiException error) {
     return error.status() == 404 || error.status() == 422;
   }

@@ -1,14 +1,11 @@
-package dev.hookline.importer.github;
+package dev.hookline.importer.host;
 
 import static dev.hookline.importer.Payloads.object;
-import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
-import static dev.hookline.importer.api.ApiFields.time;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.net.URLEncoder;
+import dev.hookline.importer.host.PushSource.Push;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,16 +20,15 @@ import java.util.Set;
  * Imports the pushes to the default branch, and to each branch that is merged into or deployed.
  * Their commits determine which deployment contains which change.
  */
-final class PushEvents {
+public final class PushEvents {
   /** Maximum number of commits in a push, as in GitHub's webhooks. */
   private static final int MAX_COMMITS = 2_048;
 
   /** How far to look back for commits. A commit may be pushed long after it was made. */
   private static final Duration COMMIT_AGE = Duration.ofDays(30);
 
-  private record Push(String branch, Instant at, String before, String after, JsonNode activity) {}
-
-  private final RepositoryEvents repository;
+  private final PushSource source;
+  private final RepositoryStep repository;
   private final PullRequestBranches pullRequests;
   private final Instant since;
   private final Commits commits;
@@ -40,45 +36,45 @@ final class PushEvents {
   private final Set<String> seen = new HashSet<>();
   private final Set<String> seenOnDefaultBranch = new HashSet<>();
 
-  private PushEvents(RepositoryEvents repository, PullRequestBranches pullRequests, Instant since) {
-    this.repository = repository;
+  private PushEvents(PushSource source, PullRequestBranches pullRequests, Instant since) {
+    this.source = source;
+    this.repository = source.repository();
     this.since = since;
     this.pullRequests = pullRequests;
-    this.commits = new Commits(repository);
+    this.commits = new Commits(source);
   }
 
-  /** Emits the pull requests first, because they name the branches. */
-  static void emitWithPullRequests(RepositoryEvents repository) {
-    PullRequestEvents events = new PullRequestEvents(repository);
-    PullRequestBranches pullRequests = new PullRequestBranches(repository);
-    new PullRequestPages(repository)
-        .forEach(
-            node -> {
-              events.emit(node);
-              pullRequests.add(node);
-            });
-    if (repository.step().isComplete()) {
-      repository.pullRequests().markCompleteSince(repository.since());
-    }
+  /**
+   * Emits the commits of the pull requests, and then the pushes.
+   *
+   * @param deployments those to production, each with {@code ref} and {@code sha}
+   * @param wasPushed false if no branch has changed since the last import
+   */
+  public static void emitAll(
+      PushSource source,
+      PullRequestBranches pullRequests,
+      List<JsonNode> deployments,
+      boolean wasPushed) {
+    RepositoryStep repository = source.repository();
     pullRequests.emitPushes();
-    List<JsonNode> deployments = DeploymentEvents.inProduction(repository);
     // A branch becomes relevant when it is deployed. Its pushes may be older than the last import.
-    if (deployments.stream().anyMatch(deployment -> isOfNewBranch(repository, deployment))) {
-      new PushEvents(repository, pullRequests, repository.createdSince(COMMIT_AGE))
-          .emitAll(deployments);
-    } else if (repository.wasPushed()) {
-      new PushEvents(repository, pullRequests, repository.since()).emitAll(deployments);
+    if (deployments.stream().anyMatch(deployment -> isOfNewBranch(source, deployment))) {
+      new PushEvents(source, pullRequests, repository.createdSince(COMMIT_AGE))
+          .emitBranches(deployments);
+    } else if (wasPushed) {
+      new PushEvents(source, pullRequests, repository.since()).emitBranches(deployments);
     }
   }
 
-  private static boolean isOfNewBranch(RepositoryEvents repository, JsonNode deployment) {
+  private static boolean isOfNewBranch(PushSource source, JsonNode deployment) {
+    String defaultBranch = source.repository().defaultBranch();
     String branch = branchOf(deployment);
     String sha = deployment.path("sha").asText("");
     return !branch.isEmpty()
         && !sha.isEmpty()
-        && !branch.equals(repository.defaultBranch())
-        && !repository.isPushed(branch, sha)
-        && !repository.isPushed(repository.defaultBranch(), sha);
+        && !branch.equals(defaultBranch)
+        && !source.isPushed(branch, sha)
+        && !source.isPushed(defaultBranch, sha);
   }
 
   /** Returns the branch or tag that is deployed; empty for a bare commit. */
@@ -87,7 +83,7 @@ final class PushEvents {
     return ref.equals(deployment.path("sha").asText()) ? "" : ref;
   }
 
-  private void emitAll(List<JsonNode> deployments) {
+  private void emitBranches(List<JsonNode> deployments) {
     Set<String> branches = new HashSet<>(pullRequests.bases());
     readPushes(repository.defaultBranch());
     pullRequests.bases().stream().skip(1).forEach(this::attemptReadPushes);
@@ -104,7 +100,7 @@ final class PushEvents {
     }
     // Oldest first: a commit belongs to the first push that brought it.
     pushes.sort(Comparator.comparing(Push::at));
-    pushes.forEach(push -> repository.attempt("push", push.activity(), () -> emit(push)));
+    pushes.forEach(push -> repository.step().attempt("push " + push.after(), () -> emit(push)));
   }
 
   private void attemptReadPushes(String branch) {
@@ -112,21 +108,7 @@ final class PushEvents {
   }
 
   private void readPushes(String branch) {
-    List<Push> found = new ArrayList<>();
-    repository.forEach(
-        "push",
-        repository
-            .list("/activity?direction=desc&ref=" + URLEncoder.encode(branch, UTF_8))
-            .takeWhile(push -> !isBefore(push, "/timestamp", since))
-            .filter(push -> !isZero(push.path("after").asText())),
-        push ->
-            found.add(
-                new Push(
-                    branch,
-                    time(push, "/timestamp"),
-                    text(push, "/before"),
-                    text(push, "/after"),
-                    push)));
+    List<Push> found = new ArrayList<>(source.pushes(branch, since));
     for (int i = 0; i < found.size(); i++) {
       // Other commits that are still unknown were removed by a force push.
       if (i == 0 || pullRequests.filesOfMerge(found.get(i).after()).isPresent()) {
@@ -146,14 +128,7 @@ final class PushEvents {
     }
     listed = listed.subList(Math.max(0, listed.size() - MAX_COMMITS), listed.size());
     addFiles(push, listed);
-    repository.emit(
-        "push",
-        push.at(),
-        push.activity().path("actor"),
-        push("refs/heads/" + push.branch(), push.after(), push.at(), listed)
-            .put("before", push.before())
-            .put("created", isZero(push.before()))
-            .put("forced", push.activity().path("activity_type").asText().equals("force_push")));
+    source.emit(push, listed);
   }
 
   /**
@@ -163,17 +138,16 @@ final class PushEvents {
   private void addFiles(Push push, List<ObjectNode> listed) {
     boolean needsFiles =
         hasPaths()
-            && !isZero(push.before())
+            && !push.created()
             && push.at().isBefore(repository.events().until())
-            && !repository.isPushed(push.branch(), push.after());
+            && !source.isPushed(push.branch(), push.after());
     for (int i = listed.size() - 1; i >= 0; i--) {
       ObjectNode commit = listed.get(i);
       String sha = text(commit, "/id");
       Optional<List<String>> files = pullRequests.filesOfMerge(sha);
       needsFiles &= files.isEmpty(); // A merge brought the earlier commits.
       if (needsFiles) {
-        JsonNode details = repository.api().get(repository.path("/commits/" + sha));
-        files = Optional.of(details.path("files").findValuesAsText("filename"));
+        files = Optional.of(source.files(sha));
       }
       files.ifPresent(paths -> commit.setAll(object("modified", paths)));
     }
@@ -187,20 +161,5 @@ final class PushEvents {
                 (service.repository().equalsIgnoreCase(name) && !service.paths().isEmpty())
                     || (service.deployedFrom() != null
                         && service.deployedFrom().repository().equalsIgnoreCase(name)));
-  }
-
-  private static boolean isZero(String sha) {
-    return sha.matches("0+");
-  }
-
-  static ObjectNode push(String ref, String after, Instant at, List<ObjectNode> commits) {
-    Commits.truncateMessages(commits);
-    commits.forEach(commit -> commit.put("distinct", true));
-    JsonNode time = commits.isEmpty() ? object("timestamp", at) : commits.get(commits.size() - 1);
-    return object(
-        "ref", ref,
-        "after", after,
-        "commits", commits,
-        "head_commit", object("id", after, "timestamp", time.get("timestamp")));
   }
 }

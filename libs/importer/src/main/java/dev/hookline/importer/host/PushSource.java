@@ -1,0 +1,46 @@
+package dev.hookline.importer.host;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads a repository's pushes and commits from its host, and emits pushes in the host's format. */
+public interface PushSource {
+  /**
+   * A push to a branch.
+   *
+   * @param before all zeros if the push creates the branch; empty if it is unknown
+   * @param pusher the account, as a webhook has it
+   */
+  record Push(
+      String branch,
+      Instant at,
+      String before,
+      String after,
+      boolean created,
+      boolean forced,
+      JsonNode pusher) {}
+
+  /** Returns the step that reads the pushes. */
+  RepositoryStep repository();
+
+  /** Returns the pushes to a branch, newest first, without deletions. */
+  List<Push> pushes(String branch, Instant since);
+
+  /** Lists a commit and its ancestors, newest first. Each page is requested when it is needed. */
+  Stream<JsonNode> log(String head, Instant since);
+
+  /** Converts a commit of {@link #log} to the form that a push lists, with its {@code parents}. */
+  ObjectNode toPayload(JsonNode commit);
+
+  /** Reads the paths that a commit changes. */
+  List<String> files(String sha);
+
+  /** Returns whether the push of a commit to a branch is stored. */
+  boolean isPushed(String branch, String sha);
+
+  /** Emits a push with its commits, which are oldest first. */
+  void emit(Push push, List<ObjectNode> commits);
+}
