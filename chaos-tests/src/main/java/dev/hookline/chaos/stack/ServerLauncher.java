@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -46,7 +45,7 @@ record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
         new StringBuilder(GATEWAY_SETTINGS.formatted(port, adminPort, kafka, redisPort));
     for (String org : ChaosWorkload.ORGS) {
       yaml.append("  " + org + ":\n    secrets:\n");
-      for (String source : List.of("github", "jira", "pagerduty", "api")) {
+      for (String source : ChaosWorkload.SOURCES) {
         yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }

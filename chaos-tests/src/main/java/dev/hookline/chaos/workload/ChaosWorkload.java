@@ -20,6 +20,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -42,6 +43,10 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
   /** The organisations that receive deliveries. */
   public static final List<String> ORGS = List.of("acme", "globex", "initech");
+
+  /** The sources for which each organisation needs a secret. */
+  public static final List<String> SOURCES =
+      List.of("github", "jira", "pagerduty", "alertmanager", "api");
 
   private static final String JSON = "application/json";
   private static final String FORM = "application/x-www-form-urlencoded";
@@ -123,6 +128,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
       return github.objectEvent(id);
     } else if (draw >= 94) {
       return report(draw < 97 ? "deployment" : "incident", id);
+    } else if (draw >= 90) {
+      return alert(id);
     }
     return draw < 47 ? github.uncounted(id) : github.counted(id);
   }
@@ -143,6 +150,23 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         .put("created_at", Instant.ofEpochMilli(time).toString())
         .put("status", status);
     return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
+  }
+
+  /** Generates a notification about one of ten alerts of an hour. */
+  private ExpectedEvent alert(String id) {
+    Instant end = Instant.ofEpochMilli(times.next());
+    Instant start = end.truncatedTo(ChronoUnit.HOURS);
+    ObjectNode body = mapper.createObjectNode().put("status", "resolved").put("groupKey", id);
+    body.putArray("alerts")
+        .addObject()
+        .put("status", "resolved")
+        .put("fingerprint", "F" + random.nextInt(10))
+        .put("startsAt", start.toString())
+        .put("endsAt", end.toString())
+        .putObject("labels")
+        .put("service", "orders")
+        .put("severity", "critical");
+    return ExpectedEvent.row("alertmanager", "resolved", body, end.toEpochMilli());
   }
 
   /** Generates a report to the API about one of ten ids. The API rejects a time in the future. */
@@ -191,7 +215,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     Request request =
         delivery(org, withoutId ? "" : id, form ? FORM : JSON, event, body)
             .request(secrets.apply(org, event.source()));
-    boolean byContent = isJira || event.source().equals("api");
+    boolean byContent = List.of("jira", "api", "alertmanager").contains(event.source());
     String eventId = byContent ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
     DeliverySpec spec =
         new DeliverySpec(
@@ -243,7 +267,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return switch (spec.source()) {
       case "github" -> request.with("X-GitHub-Hook-ID", SECOND_HOOK);
       case "jira" -> request.with("X-Atlassian-Webhook-Identifier", "second-" + spec.bodyHash());
-      case "api" -> request.with("X-Request-Id", "second-" + spec.bodyHash());
+      case "api", "alertmanager" -> request.with("X-Request-Id", "second-" + spec.bodyHash());
       default -> request.with("X-Webhook-Id", "second-" + spec.bodyHash());
     };
   }

@@ -114,8 +114,7 @@ class KubernetesIT {
     namespace.createSecret("hookline", servers.passwords());
     namespace.createSecret("hookline-webhooks", Map.of("all", webhookSecret));
     Map<String, Object> sources = new HashMap<>();
-    List.of("github", "jira", "pagerduty")
-        .forEach(source -> sources.put(source, List.of("${file:all}")));
+    ChaosWorkload.SOURCES.forEach(source -> sources.put(source, List.of("${file:all}")));
     Map<String, Object> organisations = new HashMap<>();
     ChaosWorkload.ORGS.forEach(org -> organisations.put(org, Map.of("secrets", sources)));
     Map<String, Object> all = new HashMap<>(servers.values());

@@ -101,8 +101,9 @@ class ChaosWorkloadTest {
   }
 
   @Test
-  void aMinuteCoversEveryDocumentedMetricAndOutcome() throws IOException {
-    List<DeliverySpec> specs = specs(1_200);
+  void threeMinutesCoverEveryDocumentedMetricAndOutcome() throws IOException {
+    List<DeliverySpec> specs =
+        generate(7, CLOCK, 3_600).stream().map(ScheduledDelivery::spec).toList();
     Set<String> metrics =
         specs.stream()
             .flatMap(spec -> spec.contributions().keySet().stream())
@@ -115,7 +116,7 @@ class ChaosWorkloadTest {
         .as("an event without a person has no contributions")
         .filteredOn(spec -> spec.person().isEmpty())
         .allSatisfy(spec -> assertThat(spec.contributions()).isEmpty())
-        .hasSizeGreaterThan(100);
+        .hasSizeGreaterThan(300);
     assertThat(specs)
         .filteredOn(spec -> spec.expectation() != Expectation.ROW)
         .allSatisfy(spec -> assertThat(spec.contributions()).isEmpty());

@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
       ConnectSecretCommand.Jira.class,
       ConnectSecretCommand.PagerDuty.class,
       ConnectFluxCommand.class,
+      ConnectSecretCommand.Alertmanager.class,
       ConnectSecretCommand.Api.class,
       ConnectSecretCommand.Git.class
     },

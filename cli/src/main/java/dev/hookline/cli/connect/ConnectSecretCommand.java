@@ -170,6 +170,25 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
     }
   }
 
+  @Command(name = "alertmanager", description = "Generate a token for Alertmanager or Grafana.")
+  static final class Alertmanager extends ConnectSecretCommand {
+    Alertmanager(CliContext context) {
+      super(
+          context,
+          "alertmanager",
+          """
+          In alertmanager.yml, add this to each receiver that pages for production. Then reload.
+              webhook_configs:
+                - url: {url}/webhooks/alertmanager/{org}
+                  send_resolved: true
+                  http_config: {authorization: {credentials: "{secret}"}}
+          In Grafana, add a Webhook integration to the contact point, with that URL and those credentials.
+          An alert with the labels severity=critical and service=NAME is an incident of that service.
+          For other labels, see docs/connect/alertmanager.md.
+          """);
+    }
+  }
+
   @Command(name = "pagerduty", description = "Store the secret that PagerDuty issues.")
   static final class PagerDuty extends ConnectSecretCommand {
     @Option(

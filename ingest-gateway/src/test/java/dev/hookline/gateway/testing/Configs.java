@@ -85,6 +85,9 @@ public final class Configs {
                     "jira",
                     WebhookSecret.listOf(SECRET)),
                 Optional.empty()),
+            "on-call",
+            new OrganisationConfig(
+                Map.of("alertmanager", WebhookSecret.listOf(NEXT_SECRET)), Optional.empty()),
             "hub-only",
             new OrganisationConfig(
                 Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),

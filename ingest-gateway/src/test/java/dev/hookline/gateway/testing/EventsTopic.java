@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -82,6 +83,11 @@ public final class EventsTopic {
 
   /** The records of one identity, in order. */
   public List<WebhookRecord> records(String identity) {
+    return records(identity::equals);
+  }
+
+  /** The records whose identities match. */
+  public List<WebhookRecord> records(Predicate<String> identity) {
     List<WebhookRecord> found = new ArrayList<>();
     for (ConsumerRecord<byte[], byte[]> record : withKey(identity)) {
       Map<String, byte[]> headers = new LinkedHashMap<>();
@@ -97,7 +103,7 @@ public final class EventsTopic {
     return found;
   }
 
-  private List<ConsumerRecord<byte[], byte[]>> withKey(String key) {
+  private List<ConsumerRecord<byte[], byte[]>> withKey(Predicate<String> key) {
     List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
     try (KafkaConsumer<byte[], byte[]> consumer =
         new KafkaConsumer<>(
@@ -128,7 +134,7 @@ public final class EventsTopic {
             .poll(Duration.ofMillis(200))
             .forEach(
                 record -> {
-                  if (new String(record.key(), UTF_8).equals(key)) {
+                  if (key.test(new String(record.key(), UTF_8))) {
                     records.add(record);
                   }
                 });

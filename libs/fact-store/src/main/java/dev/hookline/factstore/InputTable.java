@@ -17,6 +17,7 @@ import dev.hookline.model.Push;
 import dev.hookline.model.Release;
 import dev.hookline.model.Repository;
 import dev.hookline.model.Review;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.Tag;
 import dev.hookline.model.TeamChange;
 import dev.hookline.model.WorkflowJob;
@@ -59,6 +60,7 @@ record InputTable<T extends ModelObject>(
           table(TeamChange.class, "event_id", change -> change.origin().eventId()),
           table(Incident.class, "id", Incident::id),
           table(DeploymentReport.class, ReportSelection.CHANGED_ID, ReportSelection::changedId),
+          table(ServiceAlert.class, "id", ServiceAlert::id),
           table(IncidentReport.class, "id", IncidentReport::id));
 
   private static final List<InputTable<?>> GROUPED =

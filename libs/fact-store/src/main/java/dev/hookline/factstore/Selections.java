@@ -12,6 +12,7 @@ import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.Release;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowJob;
 import dev.hookline.model.WorkflowRun;
@@ -39,6 +40,11 @@ final class Selections {
           arrayExists(
               word -> positionCaseInsensitiveUTF8(concat(type, ' ', arrayStringConcat(labels, ' ')), word) > 0,
               {words:Array(String)})""");
+
+  /** Most alerts are warnings, which need not be held in memory. */
+  private static final Sql MAY_BE_SEVERE =
+      Sql.of(
+          "arrayExists(word -> positionCaseInsensitiveUTF8(severity, word) > 0, {severities:Array(String)})");
 
   /** The types whose {@link InputTable#idColumn id} may be the id of a deployment. */
   private static final List<Class<? extends ModelObject>> DEPLOYMENT_TYPES =
@@ -79,6 +85,9 @@ final class Selections {
     Map<Class<? extends ModelObject>, Sql> conditions = new LinkedHashMap<>();
     InputTable.SHARED.forEach(table -> conditions.put(table.type(), Conditions.ALL));
     conditions.put(DeploymentReport.class, ReportSelection.condition(changed));
+    conditions.put(
+        ServiceAlert.class,
+        MAY_BE_SEVERE.bind("severities", catalog.incidents().severities().requiredTexts()));
     List<String> words = new ArrayList<>(catalog.incidents().labels().requiredTexts());
     words.addAll(catalog.incidents().types().requiredTexts());
     Sql incidents = MAY_BE_INCIDENT.bind("words", words);

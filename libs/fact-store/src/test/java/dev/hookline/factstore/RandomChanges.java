@@ -11,6 +11,7 @@ import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.model.Repository;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.Tag;
 import dev.hookline.model.TeamChange;
 import dev.hookline.model.WorkflowJob;
@@ -246,6 +247,18 @@ final class RandomChanges {
     Instant start = time();
     Instant end = start.plusSeconds(600);
     String service = pick(SERVICES);
+    if (random.nextBoolean()) {
+      return new ServiceAlert(
+          from("alertmanager"),
+          id,
+          id,
+          "",
+          pick("critical", "Critical", "warning"),
+          List.of("service=" + service),
+          start,
+          random.nextBoolean() ? end : null,
+          "");
+    }
     boolean isVoid = random.nextInt(4) == 0;
     return random.nextBoolean()
         ? new IncidentReport(from("api"), "r" + id, service, "", "", start, end, "", isVoid, "")

@@ -2,6 +2,7 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.AlertIncident;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.failure.Suspects;
@@ -17,6 +18,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Repository;
+import dev.hookline.model.ServiceAlert;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -140,6 +142,8 @@ public final class ScopeObjects {
             IncidentCandidate.of(report, Suspects.ofService(report.service(), directory)));
       }
     }
+    AlertIncident.group(withoutRepository.all(ServiceAlert.class).toList(), directory)
+        .forEach(incident -> candidates.add(incident.candidate()));
     candidates.sort(
         Comparator.comparing(IncidentCandidate::openedAt)
             .thenComparing(IncidentCandidate::source)

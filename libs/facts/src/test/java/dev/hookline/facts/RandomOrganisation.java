@@ -14,6 +14,7 @@ import dev.hookline.model.Origin;
 import dev.hookline.model.Push;
 import dev.hookline.model.Repository;
 import dev.hookline.model.Review;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.Tag;
 import dev.hookline.model.TeamChange;
 import java.time.Instant;
@@ -39,6 +40,8 @@ final class RandomOrganisation {
           corrections:
             - {incident: P1, caused_by: d1, why: seen in the logs}
             - {incident: 'acme/docs#1', caused_by: d2, why: seen in the logs}
+            - {incident: A1, caused_by: d1, why: seen in the logs}
+            - {incident: A2, caused_by: d3, why: seen in the logs}
             - {incident: r1, caused_by: v1.0.1, why: seen in the logs}
             - {deployment: v1.0.0, failed: true, why: rolled back by hand}
           """);
@@ -70,7 +73,7 @@ final class RandomOrganisation {
     int id = random.nextInt(4);
     long repoId = 1L + random.nextInt(5);
     Instant at = NOON.plusSeconds(60L * random.nextInt(600));
-    return switch (random.nextInt(12)) {
+    return switch (random.nextInt(15)) {
       case 0, 1 ->
           Map.of(
               "account" + id,
@@ -132,6 +135,7 @@ final class RandomOrganisation {
                   random.nextBoolean(),
                   "approved",
                   false));
+      case 11, 12, 13 -> Map.of("A" + id, alert(id, at));
       default -> push(repoId, at);
     };
   }
@@ -147,6 +151,20 @@ final class RandomOrganisation {
     String status = random.nextInt(5) == 0 ? "void" : "success";
     return new DeploymentReport(
         from("api"), "d" + id, pick(SERVICES), repository, "", "production", status, at, "", "");
+  }
+
+  private ServiceAlert alert(int id, Instant at) {
+    String service = pick(List.of("web", "docs", "acme/docs"));
+    return new ServiceAlert(
+        from("alertmanager"),
+        "A" + id,
+        service + id % 2,
+        "",
+        random.nextInt(6) == 0 ? "warning" : "critical",
+        List.of("service=" + service),
+        at,
+        random.nextInt(4) == 0 ? null : at.plusSeconds(12_000),
+        "");
   }
 
   private Incident incident(int id, Instant at) {

@@ -14,6 +14,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Repository;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.TeamChange;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,7 @@ final class TestScopes {
           TeamChange.class,
           Repository.class,
           Incident.class,
+          ServiceAlert.class,
           IncidentReport.class,
           DeploymentReport.class,
           Issue.class,

@@ -27,7 +27,8 @@ public final class ObjectTypes {
           new ObjectType(IssueTransition.class, "issue_transitions"),
           new ObjectType(Incident.class, "service_incidents"),
           new ObjectType(DeploymentReport.class, "deployment_reports"),
-          new ObjectType(IncidentReport.class, "incident_reports"));
+          new ObjectType(IncidentReport.class, "incident_reports"),
+          new ObjectType(ServiceAlert.class, "service_alerts"));
 
   private static final Map<Class<?>, ObjectType> BY_CLASS =
       ALL.stream().collect(Collectors.toUnmodifiableMap(ObjectType::type, type -> type));

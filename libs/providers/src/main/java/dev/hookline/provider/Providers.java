@@ -1,5 +1,6 @@
 package dev.hookline.provider;
 
+import dev.hookline.provider.alertmanager.AlertmanagerProvider;
 import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.flux.FluxProvider;
 import dev.hookline.provider.git.GitProvider;
@@ -24,6 +25,7 @@ public final class Providers {
           new GiteaProvider(),
           new JiraProvider(),
           new PagerDutyProvider(),
+          new AlertmanagerProvider(),
           new StandardWebhooksProvider(),
           new FluxProvider(),
           new ApiProvider(),

@@ -1,5 +1,6 @@
 package dev.hookline.facts.catalog;
 
+import dev.hookline.model.ServiceAlert;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
@@ -170,20 +171,42 @@ public record Catalog(
   public record Issues(Patterns dropped, Patterns bugs) {}
 
   /**
-   * Which issues are incidents, and how long a rollout is blamed for them.
+   * Which issues and alerts are incidents, and how long a rollout is blamed for them.
    *
    * @param external the titles, labels and components of incidents that no deployment caused
    * @param matchAll whether an issue needs both a label and a type, not just either
    * @param window the longest time from a rollout to an incident, revert or hotfix that fails it
+   * @param severities the severities of the alerts that count
+   * @param serviceLabels the labels that may name an alert's service, by priority
    */
   public record Incidents(
-      Patterns labels, Patterns types, Patterns external, boolean matchAll, Duration window) {
+      Patterns labels,
+      Patterns types,
+      Patterns external,
+      boolean matchAll,
+      Duration window,
+      Patterns severities,
+      List<String> serviceLabels) {
 
     /** Returns whether an issue with this type and these labels is an incident. Ignores case. */
     public boolean matches(String type, List<String> issueLabels) {
       boolean hasType = types.matches(type);
       boolean hasLabel = labels.matchesAny(Patterns.namesOfLabels(issueLabels));
       return matchAll ? hasType && hasLabel : hasType || hasLabel;
+    }
+
+    /** Returns whether an alert is part of an incident. */
+    public boolean matches(ServiceAlert alert) {
+      return severities.matches(alert.severity());
+    }
+
+    /** Returns the name that an alert has for its service; may be empty. */
+    public String serviceOf(ServiceAlert alert) {
+      return serviceLabels.stream()
+          .map(alert::label)
+          .filter(value -> !value.isEmpty())
+          .findFirst()
+          .orElse("");
     }
   }
 

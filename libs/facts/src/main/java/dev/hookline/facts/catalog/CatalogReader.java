@@ -112,7 +112,8 @@ final class CatalogReader {
   }
 
   private static Incidents incidents(Section incidents) {
-    incidents.allow("labels", "types", "external", "match", "window");
+    incidents.allow(
+        "labels", "types", "external", "match", "window", "severities", "service_labels");
     Section defaults = DEFAULTS.section("incidents");
     Patterns labels = incidents.patterns("labels", defaults);
     Patterns types = incidents.patterns("types", defaults);
@@ -128,7 +129,11 @@ final class CatalogReader {
         types,
         incidents.patterns("external", defaults),
         match.equals("all"),
-        incidents.has("window") ? window(incidents) : DEFAULT_WINDOW);
+        incidents.has("window") ? window(incidents) : DEFAULT_WINDOW,
+        incidents.patterns("severities", defaults),
+        Stream.of(incidents, defaults)
+            .flatMap(section -> section.texts("service_labels").stream())
+            .toList());
   }
 
   private static Duration window(Section incidents) {

@@ -13,10 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident from any source: an issue, an on-call tool or the API.
+ * An incident from any source: an issue, an on-call tool, alerts or the API.
  *
  * @param key such as acme/shop#12 or SHOP-12
  * @param words its title, labels and components, which {@code incidents.external} may match
+ * @param reworkUntil its resolution, or else its assumed end; null if it has neither
  * @param namedDeployment id of the deployment that it blames; may be empty
  * @param whyNot why it fails no deployment, whatever was deployed; null if it may
  */
@@ -29,6 +30,7 @@ public record IncidentCandidate(
     Suspects suspects,
     Instant openedAt,
     @Nullable Instant resolvedAt,
+    @Nullable Instant reworkUntil,
     String namedDeployment,
     @Nullable String whyNot,
     String url,
@@ -59,6 +61,7 @@ public record IncidentCandidate(
         suspects,
         issue.createdAt(),
         fact.resolvedAt(),
+        fact.resolvedAt(),
         issue.namedDeployment(),
         whyNot,
         issue.url(),
@@ -76,6 +79,7 @@ public record IncidentCandidate(
         suspects,
         incident.createdAt(),
         incident.resolvedAt(),
+        incident.resolvedAt(),
         "",
         incident.urgency().equals("low") ? "low urgency" : null,
         incident.url(),
@@ -92,6 +96,7 @@ public record IncidentCandidate(
         List.of(report.title()),
         suspects,
         report.openedAt(),
+        report.resolvedAt(),
         report.resolvedAt(),
         report.deployment(),
         null,

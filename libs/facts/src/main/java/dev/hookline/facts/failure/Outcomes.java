@@ -17,6 +17,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,8 @@ public final class Outcomes {
   /** Returns the outcome of one of the rollouts. */
   public Outcome of(Rollout rollout) {
     String failure = failureOf(rollout);
-    Instant recoveredAt = failure == null ? NEVER : recoveredAt(rollout);
+    Instant recoveredAt =
+        failure == null ? NEVER : recoveredAt(rollout, IncidentCandidate::resolvedAt);
     return new Outcome(
         failure,
         recoveredAt.equals(NEVER) ? null : Timeline.max(recoveredAt, rollout.at()),
@@ -125,7 +127,8 @@ public final class Outcomes {
       if (failureOf(rollout) != null) {
         failed.add(rollout);
         int from = Math.max(i + 1, Timeline.countBefore(rollouts, Rollout::at, noticedAt(rollout)));
-        int until = Timeline.countUntil(rollouts, Rollout::at, recoveredAt(rollout));
+        Instant end = recoveredAt(rollout, IncidentCandidate::reworkUntil);
+        int until = Timeline.countUntil(rollouts, Rollout::at, end);
         if (from < until) {
           openFailuresDelta[from]++;
           openFailuresDelta[until]--;
@@ -164,18 +167,18 @@ public final class Outcomes {
   }
 
   /** Returns the time of the earliest recovery. */
-  private Instant recoveredAt(Rollout rollout) {
+  private Instant recoveredAt(Rollout rollout, Function<IncidentCandidate, Instant> endOf) {
     return Stream.of(
             rollout.rolledBackAt(),
             revertedAt.getOrDefault(rollout, NEVER),
             hotfixedAt.getOrDefault(rollout, NEVER))
-        .reduce(resolvedAt(rollout), Timeline::min);
+        .reduce(resolvedAt(rollout, endOf), Timeline::min);
   }
 
   /** Returns the end of the last incident, or else the first success after a failure status. */
-  private Instant resolvedAt(Rollout rollout) {
+  private Instant resolvedAt(Rollout rollout, Function<IncidentCandidate, Instant> endOf) {
     return blame.incidentsOf(rollout).stream()
-        .map(incident -> Objects.requireNonNullElse(incident.resolvedAt(), NEVER))
+        .map(incident -> Objects.requireNonNullElse(endOf.apply(incident), NEVER))
         .max(Comparator.naturalOrder())
         .orElseGet(() -> successAfter(rollout.failedAt()));
   }

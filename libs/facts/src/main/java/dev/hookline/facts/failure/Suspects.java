@@ -118,6 +118,10 @@ public record Suspects(
     return new Suspects(directory.scopeOf(key), List.of(), key, false);
   }
 
+  boolean isEmpty() {
+    return services.isEmpty() && repository.equals(UNKNOWN);
+  }
+
   boolean include(Service service) {
     RepositoryObjects home = service.changes().history().repository();
     return repository.equals(ServiceDirectory.key(home.source(), home.id()))

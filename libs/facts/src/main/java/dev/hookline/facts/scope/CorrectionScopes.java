@@ -17,6 +17,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.Release;
+import dev.hookline.model.ServiceAlert;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
 import java.util.ArrayList;
@@ -87,6 +88,9 @@ final class CorrectionScopes {
       return Suspects.ofIssue(issue, directory.catalog(), directory).scope();
     } else if (object instanceof Incident incident) {
       return Suspects.ofService(incident.service(), directory).scope();
+    } else if (object instanceof ServiceAlert alert) {
+      return Suspects.ofService(directory.catalog().incidents().serviceOf(alert), directory)
+          .scope();
     } else if (object instanceof IncidentReport report) {
       return Suspects.ofService(report.service(), directory).scope();
     } else if (object instanceof DeploymentReport report) {
@@ -130,14 +134,19 @@ final class CorrectionScopes {
   }
 
   private void index(ModelObject object) {
-    String repository = "";
+    String keyPrefix = "";
     if (object instanceof Issue issue) {
       if (!IncidentCandidate.isIncident(issue, catalog)) {
         return;
       }
-      repository = directory.repositoryName(issue.origin().source(), issue.repoId());
+      keyPrefix = directory.repositoryName(issue.origin().source(), issue.repoId());
+    } else if (object instanceof ServiceAlert alert) {
+      if (!catalog.incidents().matches(alert)) {
+        return;
+      }
+      keyPrefix = catalog.incidents().serviceOf(alert);
     }
-    incidentNames(object, repository)
+    incidentNames(object, keyPrefix)
         .filter(name -> !name.isEmpty() && incidentsByName.containsKey(name))
         .forEach(name -> incidentsByName.get(name).add(object));
     deploymentNames(object)
@@ -145,13 +154,15 @@ final class CorrectionScopes {
         .forEach(name -> scopesByDeploymentName.get(name).add(homeOf(object, directory)));
   }
 
-  private static Stream<String> incidentNames(ModelObject object, String repository) {
+  private static Stream<String> incidentNames(ModelObject object, String keyPrefix) {
     String source = object.origin().source();
     if (object instanceof Issue issue) {
-      String key = IssueFacts.keyOf(issue, repository);
+      String key = IssueFacts.keyOf(issue, keyPrefix);
       return Correction.namesOfIncident(source, Long.toString(issue.id()), key).stream();
     } else if (object instanceof Incident incident) {
       return Correction.namesOfIncident(source, incident.id(), incident.key()).stream();
+    } else if (object instanceof ServiceAlert alert) {
+      return Correction.namesOfIncident(source, alert.id(), alert.key(keyPrefix)).stream();
     } else if (object instanceof IncidentReport report && !report.isVoid()) {
       return Correction.namesOfIncident(source, report.id(), report.id()).stream();
     }

@@ -3,6 +3,7 @@ package dev.hookline.facts.scope;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.AlertIncident;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.model.DeploymentReport;
@@ -11,6 +12,7 @@ import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.ServiceAlert;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -76,6 +78,12 @@ final class Routes {
       applyCorrections(changed);
     }
     added.forEach(object -> addAffectedScopes(object, changed));
+    for (ServiceAlert alert : correctedAlerts()) {
+      // Any alert or name of its home may change which alerts move with it.
+      if (hasNewDirectory || changed.contains(homeOf(alert))) {
+        changed.addAll(List.of(homeOf(alert), corrections.scopeOf(alert)));
+      }
+    }
     return changed;
   }
 
@@ -97,10 +105,9 @@ final class Routes {
 
   /** Returns a scope's reports, resolved incidents, and issues with their transitions. */
   List<ModelObject> objectsOf(String scope) {
-    Map<ModelObject, String> moves = corrections.moves();
+    Map<ModelObject, String> moves = movesAffecting(scope);
     Stream<ModelObject> staying =
-        groupsByScope.getOrDefault(scope, Set.of()).stream()
-            .flatMap(group -> groups.get(group).stream())
+        objectsWithHome(scope)
             .filter(object -> object instanceof DeploymentReport || !moves.containsKey(object));
     Stream<ModelObject> moved =
         moves.keySet().stream().filter(incident -> moves.get(incident).equals(scope));
@@ -114,6 +121,43 @@ final class Routes {
     return objects;
   }
 
+  private Stream<ModelObject> objectsWithHome(String scope) {
+    return groupsByScope.getOrDefault(scope, Set.of()).stream()
+        .flatMap(group -> groups.get(group).stream());
+  }
+
+  /** A correction names an incident's first alert, and moves all alerts of that incident. */
+  private Map<ModelObject, String> movesAffecting(String scope) {
+    Map<ModelObject, String> moves = new HashMap<>(corrections.moves());
+    Set<String> homes = new HashSet<>();
+    for (ServiceAlert alert : correctedAlerts()) {
+      String target = moves.remove(alert);
+      if (scope.equals(target) || scope.equals(homeOf(alert))) {
+        homes.add(homeOf(alert));
+      }
+    }
+    List<ServiceAlert> alerts = alertsIn(homes.stream().flatMap(this::objectsWithHome));
+    for (AlertIncident incident : AlertIncident.group(alerts, directory)) {
+      String target = corrections.moves().get(incident.alerts().get(0));
+      if (target != null) {
+        incident.alerts().forEach(alert -> moves.put(alert, target));
+      }
+    }
+    return moves;
+  }
+
+  private List<ServiceAlert> correctedAlerts() {
+    return alertsIn(corrections.moves().keySet().stream());
+  }
+
+  private static List<ServiceAlert> alertsIn(Stream<ModelObject> objects) {
+    return objects.filter(ServiceAlert.class::isInstance).map(ServiceAlert.class::cast).toList();
+  }
+
+  private String homeOf(ModelObject object) {
+    return CorrectionScopes.homeOf(object, directory);
+  }
+
   /** Returns the fields that decide an object's scope; null if no scope needs the object. */
   private @Nullable List<?> groupOf(ModelObject object) {
     if (object instanceof DeploymentReport report && !report.status().equals("void")) {
@@ -122,6 +166,8 @@ final class Routes {
       return List.of(report.service());
     } else if (object instanceof Incident incident) {
       return List.of(incident.service());
+    } else if (object instanceof ServiceAlert alert && catalog.incidents().matches(alert)) {
+      return List.of(catalog.incidents().serviceOf(alert));
     } else if (object instanceof Issue issue && IncidentCandidate.isIncident(issue, catalog)) {
       return List.of(RepositoryKey.of(issue), issue.labels(), issue.components());
     }
@@ -156,7 +202,7 @@ final class Routes {
     ModelObject routed =
         object instanceof IssueTransition transition ? issues.get(idOf(transition)) : object;
     if (routed != null && groupOf(routed) != null) {
-      scopes.add(corrections.scopeOf(routed));
+      scopes.add(routed instanceof ServiceAlert ? homeOf(routed) : corrections.scopeOf(routed));
     }
     if (object instanceof Incident incident) {
       incidents.mergedInto(incident).forEach(merged -> scopes.add(corrections.scopeOf(merged)));
@@ -173,8 +219,7 @@ final class Routes {
 
   private void route(List<?> group, Set<String> changed) {
     Set<ModelObject> objects = groups.get(group);
-    String scope =
-        objects == null ? null : CorrectionScopes.homeOf(objects.iterator().next(), directory);
+    String scope = objects == null ? null : homeOf(objects.iterator().next());
     String previous = scope == null ? scopeByGroup.remove(group) : scopeByGroup.put(group, scope);
     if (previous != null && !previous.equals(scope)) {
       update(groupsByScope, previous, group, /* isAdded= */ false);

@@ -48,6 +48,10 @@ incidents:
   labels: [incident]
   # Titles, labels and components of the incidents that no deployment caused.
   external: [external, third-party]
+  # Severities of the alerts that are incidents. An alert without the label severity has the severity unset.
+  severities: [critical, page, high, sev0, sev1, p0, p1, "!warning", "!low", "!info", "!none"]
+  # Names of labels, not patterns. The first label that an alert has names its service.
+  service_labels: [service, app, job, alertname]
 
 # Labels, branches and titles of the pull requests that repair production.
 # The word must come first, so "Document the hotfix process" is no hotfix.

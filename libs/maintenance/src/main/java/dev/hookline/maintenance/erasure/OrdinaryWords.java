@@ -28,6 +28,7 @@ final class OrdinaryWords {
       UNION ALL SELECT DISTINCT arrayJoin([environment, service]) FROM deployment_reports
       UNION ALL SELECT DISTINCT service FROM service_incidents
       UNION ALL SELECT DISTINCT splitByChar('-', issue_key)[1] FROM issues WHERE source = 'jira'
+      UNION ALL SELECT DISTINCT toString(severity) FROM service_alerts
       UNION ALL SELECT DISTINCT team FROM fact_teams
       UNION ALL SELECT DISTINCT service FROM fact_services
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
@@ -45,6 +46,7 @@ final class OrdinaryWords {
           UNION ALL SELECT author_login, arrayJoin([title, head_ref]), true FROM pull_requests
           UNION ALL SELECT '', title, true FROM issues
           UNION ALL SELECT '', title, true FROM service_incidents
+          UNION ALL SELECT '', title, true FROM service_alerts
           UNION ALL SELECT '', title, true FROM incident_reports)
       WHERE positionCaseInsensitive(text, {login:String}) > 0
           AND lowerUTF8(author) NOT IN {person:Array(String)}

@@ -147,6 +147,14 @@ public final class Fields {
     return strings;
   }
 
+  /** Returns an object's first string fields as {@code name=value}, up to the limit for a list. */
+  public List<String> entries(String object) {
+    RawJson raw = rawValues.get(absolute(object));
+    return raw != null && kind(object) == JsonValue.Kind.OBJECT
+        ? raw.entries(Limits.MAX_LIST_SIZE, FieldReader.MAX_VALUE_BYTES)
+        : List.of();
+  }
+
   /** Returns a time in a format of {@link Timestamps}. A number is in seconds. */
   public Optional<Instant> time(String path) {
     return Timestamps.read(this, path, ChronoUnit.SECONDS)

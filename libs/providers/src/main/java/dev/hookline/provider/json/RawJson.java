@@ -3,6 +3,8 @@ package dev.hookline.provider.json;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,7 +27,7 @@ record RawJson(byte[] json, int start) {
   void forEachString(int maxBytes, Consumer<String> action) {
     int i = start + 1;
     while (json[i] != ']') {
-      if (json[i] == ',' || json[i] <= ' ') {
+      if (isSeparator(i)) {
         i++;
         continue;
       }
@@ -37,6 +39,32 @@ record RawJson(byte[] json, int start) {
       }
       i = end;
     }
+  }
+
+  /** Returns the object's first string fields as {@code name=value}, both parts truncated. */
+  List<String> entries(int maxEntries, int maxBytes) {
+    List<String> entries = new ArrayList<>();
+    int name = skipSeparators(start + 1);
+    while (json[name] != '}' && entries.size() < maxEntries) {
+      int value = skipSeparators(endOfValue(name));
+      if (json[value] == '"') {
+        entries.add(decode(name, maxBytes) + "=" + decode(value, maxBytes));
+      }
+      name = skipSeparators(endOfValue(value));
+    }
+    return entries;
+  }
+
+  private int skipSeparators(int from) {
+    int i = from;
+    while (isSeparator(i)) {
+      i++;
+    }
+    return i;
+  }
+
+  private boolean isSeparator(int at) {
+    return json[at] == ',' || json[at] == ':' || json[at] <= ' ';
   }
 
   private int endOfValue(int from) {
@@ -54,7 +82,7 @@ record RawJson(byte[] json, int start) {
       } else if (b == ']' || b == '}') {
         depth--;
       }
-    } while (depth > 0 || !(json[i] == ',' || json[i] == ']' || json[i] == '}' || json[i] <= ' '));
+    } while (depth > 0 || !(isSeparator(i) || json[i] == ']' || json[i] == '}'));
     return i;
   }
 

@@ -43,6 +43,7 @@ public record Assumptions(
             AsyncQuery.start(new WorkflowWords(source, deployed)::read),
             AsyncQuery.start(new TagWords(source, deployed)::read),
             AsyncQuery.start(new IncidentServiceWords(source, deployed)::read),
+            AsyncQuery.start(new SeverityWords(source)::read),
             AsyncQuery.start(new IssueWords(source)::readTypes),
             AsyncQuery.start(new IssueWords(source)::readResolutions),
             AsyncQuery.start(new ReviewerWords(source, people)::read),

@@ -16,8 +16,8 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
   private static final int MAX_NAMED_SERVICES = 3;
 
   /**
-   * The name is a service of PagerDuty or of a report, or else an issue's component, Jira project
-   * or repository.
+   * The name is a service of PagerDuty, of an alert or of a report, or else an issue's component,
+   * Jira project or repository.
    */
   private static final String NAMES =
       """

@@ -11,7 +11,7 @@ enum MetricGroup {
   FAILURES(
       "Failures and recovery",
       "No incident, rollback or revert is known. Name your incidents in the catalog, connect"
-          + " PagerDuty, or report to the API."),
+          + " PagerDuty or Alertmanager, or report to the API."),
   REVIEWS("Review times", "It needs reviews from GitHub, GitLab or Gitea."),
   CI("CI", "It needs runs from GitHub, GitLab or Gitea."),
   ISSUES("Issues", "It needs issues from GitHub, GitLab, Gitea or Jira."),

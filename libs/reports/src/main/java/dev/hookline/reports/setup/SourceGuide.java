@@ -112,6 +112,15 @@ record SourceGuide(
                   checkbox("incident.triggered", "incident\\.triggered", FAILURES),
                   checkbox("incident.resolved", "incident\\.resolved", FAILURES))),
           new SourceGuide(
+              "alertmanager",
+              "Alertmanager and Grafana",
+              "hookline connect alertmanager %s",
+              "Alerts as incidents, for the failure rate and the recovery time.",
+              "A silenced alert gets no resolve, so its incident has no recovery time.",
+              List.of(
+                  kind("Firing alerts", "firing", "Route your alerts to the receiver.", FAILURES),
+                  kind("Resolved alerts", "resolved", "Set send_resolved: true.", FAILURES))),
+          new SourceGuide(
               "api",
               "The API",
               "hookline connect api %s",

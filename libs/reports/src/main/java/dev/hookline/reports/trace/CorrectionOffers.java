@@ -22,8 +22,8 @@ record CorrectionOffers(CorrectionCheck check) {
     if (incident.has("correction")) {
       return List.of();
     }
-    // PagerDuty's key has the name of a service, which can change.
-    boolean isPage = incident.text("source").equals("pagerduty");
+    // The key of a page or an alert has the name of a service, which can change.
+    boolean isPage = List.of("pagerduty", "alertmanager").contains(incident.text("source"));
     String name = incident.text(isPage ? "incident_id" : "issue_key");
     if (check.incidentsNamed(List.of(name)).size() != 1) {
       name = incident.text("incident_key");

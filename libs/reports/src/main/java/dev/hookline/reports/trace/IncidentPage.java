@@ -28,9 +28,12 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
   private String answer(ResultRow cause) {
     Instant opened = incident.time("opened_at");
     Instant resolved = incident.timeOrNull("resolved_at");
+    // A silenced alert gets no resolve, so it may have ended long ago.
+    String open =
+        incident.text("source").equals("alertmanager") ? "Without a resolve for " : "Open for ";
     String state =
         resolved == null
-            ? "Open for " + Wording.duration(opened, wording.now())
+            ? open + Wording.duration(opened, wording.now())
             : "Resolved after " + Wording.duration(opened, resolved);
     if (!cause.exists()) {
       return state + "; it is linked to no deployment.";

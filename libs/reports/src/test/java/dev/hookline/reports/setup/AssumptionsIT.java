@@ -100,6 +100,8 @@ class AssumptionsIT {
             "CHECK Storefront, 1 incident, nobody",
             "CHECK project OPS, 1 incident, nobody",
             "shop, 1 incident, default",
+            "CHECK major, 2 alerts, nobody",
+            "warning, 1 alert, default",
             "CHECK label type::outage, 1 issue, nobody",
             "Bug, 3 issues, catalog",
             "Incident, 1 issue, catalog",
@@ -145,7 +147,7 @@ class AssumptionsIT {
   @Order(4)
   void eachEditGivesItsMeaningAndKeepsWhatCounted() throws IOException {
     follow("blue", "tokio-*", "Storefront", "Bug", "Verworfen", "github:grace", "github:builder");
-    follow("green", WORKFLOW, "project OPS", "label type::outage", "github:jan-bot");
+    follow("green", WORKFLOW, "project OPS", "label type::outage", "github:jan-bot", "major");
 
     assertThat(summaries(read(PeopleVisibility.VISIBLE)))
         .contains(
@@ -156,6 +158,8 @@ class AssumptionsIT {
             "tokio-*, 2 tags, catalog",
             "tokio-util-*, 1 tag, nobody",
             "Storefront, 1 incident, catalog",
+            "major, 2 alerts, catalog",
+            "acme/shop, 1 incident, catalog",
             "project OPS, 4 incidents, catalog",
             "Verworfen, 1 issue, catalog")
         .noneMatch(summary -> summary.contains("github:"));

@@ -1,0 +1,86 @@
+package dev.hookline.provider.alertmanager;
+
+import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.BearerTokenProvider;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The webhook of Prometheus Alertmanager, version 4, which Grafana sends too. The event type is the
+ * status of the notification: firing or resolved.
+ */
+public final class AlertmanagerProvider extends BearerTokenProvider {
+
+  /** The provider's name. */
+  public static final String NAME = "alertmanager";
+
+  private static final String STATUS = "status";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  /** A body without a status is accepted too, because the sender does not retry a 400. */
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    Optional<String> status = FieldReader.readFirst(contentType, delivery.body(), STATUS);
+    return identifyByContent(delivery, status.filter(Labels::isLabel).orElse("unknown"));
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(STATUS);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return NotifiedAlert.FIELDS;
+  }
+
+  @Override
+  public Optional<String> validatePayload(String eventType, Fields fields) {
+    List<NotifiedAlert> alerts = NotifiedAlert.allOf(fields);
+    return alerts.isEmpty()
+        ? Optional.of("'alerts' must be an array of objects; send the default payload")
+        : alerts.stream().flatMap(alert -> alert.validate().stream()).findFirst();
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    List<NotifiedAlert> alerts = NotifiedAlert.allOf(fields);
+    String entity =
+        alerts.stream()
+            .min(Comparator.comparing(NotifiedAlert::startedAt).thenComparing(NotifiedAlert::id))
+            .map(first -> "incident:" + first.id())
+            .orElse("");
+    return new ExtractedEvent(
+        new Subject("", 0, "", Actor.NONE, entity),
+        alerts.stream().map(NotifiedAlert::changedAt).max(Comparator.naturalOrder()),
+        Credit.NOTHING);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    Map<String, ModelObject> byId = new LinkedHashMap<>();
+    for (NotifiedAlert alert : NotifiedAlert.allOf(event.fields())) {
+      byId.putIfAbsent(alert.id(), alert.toObject(event));
+    }
+    return List.copyOf(byId.values());
+  }
+}

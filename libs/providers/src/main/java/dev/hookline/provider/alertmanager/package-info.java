@@ -1,0 +1,2 @@
+/** The notifications of Alertmanager and Grafana. */
+package dev.hookline.provider.alertmanager;
