@@ -68,6 +68,13 @@ destinations:
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     onUnknown: hold
     concurrency: 1
+  gitea-comments:
+    url: "${HOOKLINE_GITEA_COMMENTS_URL:-}"
+    headers: {Authorization: "${HOOKLINE_GITEA_COMMENTS_AUTH:-}"}
+    template: comment
+    network: "${HOOKLINE_ALERT_NETWORK:-public}"
+    onUnknown: hold
+    concurrency: 1
   jira-comments:
     url: "${HOOKLINE_JIRA_COMMENTS_URL:-}"
     headers: {Authorization: "${HOOKLINE_JIRA_COMMENTS_AUTH:-}"}

@@ -96,6 +96,7 @@ destinations:
   digest: {template: slack, concurrency: 1}
   github-comments: {template: comment, onUnknown: hold, concurrency: 1}
   gitlab-comments: {template: comment, onUnknown: hold, concurrency: 1}
+  gitea-comments: {template: comment, onUnknown: hold, concurrency: 1}
   jira-comments: {template: jira-comment, onUnknown: hold, concurrency: 1}
 erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"

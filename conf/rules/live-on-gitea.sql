@@ -1,0 +1,13 @@
+-- rule: live-on-gitea
+-- to: gitea-comments
+-- off: set HOOKLINE_GITEA_COMMENTS_URL and HOOKLINE_GITEA_COMMENTS_AUTH (docs/read/digest-and-comments.md#comments)
+-- expire: 1d
+-- backfill: false
+-- text: Live in {services} since {since}. {change_url}
+SELECT
+    subject, cause, once_keys, at, services, since,
+    -- A ticket can have several changes. Gitea shows a change's URL as its number.
+    multiIf(NOT is_ticket, '', url = '', change, url) AS change_url,
+    arrayConcat(['repos'], splitByChar('/', target_repo_name), ['issues', target_number, 'comments']) AS url_path
+FROM internal_live_comments(org = {org:String}, tz = {timezone:String})
+WHERE provider = 'gitea'
