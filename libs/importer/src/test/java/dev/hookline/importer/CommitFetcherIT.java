@@ -75,6 +75,22 @@ class CommitFetcherIT extends SmallOrganisation {
     assertThat(tables.lines(fetched.formatted(org))).containsExactly("12");
   }
 
+  @Test
+  void aCompletePushIsFetchedOnlyIfItLooksForced() {
+    // These commits have no dates, so each is as old as its push.
+    receivePush("main", 0, 1, 1, daysAgo(4));
+    receivePush("main", 1, 2, 1, daysAgo(2));
+    receivePush("main", 2, 3, 1, daysAgo(3));
+    store();
+    api.fault = this::answer;
+
+    fetcher().run();
+    store();
+
+    String fetched = "SELECT sha FROM commits WHERE org = '%s' AND notEmpty(parents)";
+    assertThat(tables.lines(fetched.formatted(org))).containsExactly(sha(3));
+  }
+
   private void receivePush(String branch, int before, int after, int total, Instant at) {
     List<ObjectNode> commits =
         IntStream.range(0, Math.min(5, total))

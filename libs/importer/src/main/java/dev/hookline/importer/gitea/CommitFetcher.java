@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Fetches all commits of each {@link TruncatedPush} with their parents, and sends them through the
+ * Fetches all commits of each {@link IncompletePush} with their parents, and sends them through the
  * gateway as one event.
  *
  * <p>The stored event is the only state. After a kill, a push whose event is not stored yet is
@@ -46,7 +46,7 @@ public final class CommitFetcher {
   private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
 
   /** The pushes whose events the gateway has accepted, and ClickHouse does not have yet. */
-  private final Set<TruncatedPush> inFlight = new HashSet<>();
+  private final Set<IncompletePush> inFlight = new HashSet<>();
 
   /**
    * Creates a fetcher without sending a request.
@@ -61,12 +61,13 @@ public final class CommitFetcher {
     this.gateway = gateway;
   }
 
-  /** Runs one round, newest push first. Without a new truncated push it sends no request. */
+  /** Runs one round, newest push first. Without a new incomplete push it sends no request. */
   public void run() {
     pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));
-    List<TruncatedPush> pushes = TruncatedPush.notFetched(clickHouse, org, pausesByRepoId.keySet());
+    List<IncompletePush> pushes =
+        IncompletePush.notFetched(clickHouse, org, pausesByRepoId.keySet());
     inFlight.retainAll(pushes);
-    for (TruncatedPush push : pushes) {
+    for (IncompletePush push : pushes) {
       if (inFlight.contains(push) || pausesByRepoId.containsKey(push.repoId())) {
         continue;
       }
@@ -88,7 +89,7 @@ public final class CommitFetcher {
   }
 
   /** Returns the commits of a push, newest first; none if Gitea no longer has them. */
-  private List<JsonNode> readCommits(TruncatedPush push) {
+  private List<JsonNode> readCommits(IncompletePush push) {
     JsonNode repository = api.get("/repositories/" + push.repoId());
     String excluded = push.beforeSha();
     long limit = Math.min(push.commitCount(), Limits.MAX_COMMITS);
@@ -110,7 +111,7 @@ public final class CommitFetcher {
     }
   }
 
-  private void send(TruncatedPush push, List<JsonNode> fetched) {
+  private void send(IncompletePush push, List<JsonNode> fetched) {
     List<ObjectNode> commits = new ArrayList<>();
     for (JsonNode commit : fetched) {
       ChangedPaths paths = new ChangedPaths(fetched.size());

@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A push of Gitea that lists fewer commits than it counts.
+ * A push of Gitea that lists fewer commits than it counts, or that looks forced because it ends
+ * with an older commit than it follows. An ordinary {@code git pull --rebase} causes that, and only
+ * the parents tell the two apart.
  *
  * @param beforeSha empty for a new branch
  */
-record TruncatedPush(
+record IncompletePush(
     long repoId,
     String eventId,
     String branch,
@@ -31,13 +33,22 @@ record TruncatedPush(
           SELECT repo_id, event_id, ref, on_default_branch, pushed_at, before_sha, after_sha, commit_count
           FROM pushes
           WHERE org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
-              AND NOT is_tag AND NOT deleted AND commit_count > 1 AND repo_id NOT IN {paused:Array(UInt64)}
+              AND NOT is_tag AND NOT deleted AND commit_count > 0 AND repo_id NOT IN {paused:Array(UInt64)}
+      ),
+      listed AS (
+          SELECT repo_id, event_id, position, sha, authored_at FROM commits
+          WHERE org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+      ),
+      looking_forced AS (
+          SELECT recent.event_id FROM recent
+          JOIN listed AS tip ON tip.event_id = recent.event_id AND tip.sha = recent.after_sha
+          JOIN listed AS previous ON previous.repo_id = recent.repo_id AND previous.sha = recent.before_sha
+          WHERE tip.authored_at < previous.authored_at
       )
       SELECT repo_id, event_id, ref, on_default_branch, toUnixTimestamp64Milli(pushed_at), before_sha, after_sha, commit_count
       FROM recent
-      WHERE (event_id, commit_count) NOT IN (
-              SELECT event_id, position FROM commits
-              WHERE org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY)
+      WHERE ((commit_count > 1 AND (event_id, commit_count) NOT IN (SELECT event_id, position FROM listed))
+              OR event_id IN (SELECT * FROM looking_forced))
           AND concat({prefix:String}, event_id) NOT IN (
               SELECT event_id FROM normalized_events
               WHERE org = {org:String} AND source = 'gitea' AND event_type = {type:String}
@@ -57,9 +68,9 @@ record TruncatedPush(
       LIMIT 1""";
 
   /** Returns the newest 50 pushes of the last 7 days whose commits no stored event has. */
-  static List<TruncatedPush> notFetched(
+  static List<IncompletePush> notFetched(
       ClickHouseClient clickHouse, String org, Set<Long> pausedRepoIds) {
-    List<TruncatedPush> pushes = new ArrayList<>();
+    List<IncompletePush> pushes = new ArrayList<>();
     clickHouse.rows(
         Sql.of(NOT_FETCHED)
             .bind("org", org)
@@ -68,7 +79,7 @@ record TruncatedPush(
             .bind("type", GitHubCommitParents.EVENT_TYPE),
         row ->
             pushes.add(
-                new TruncatedPush(
+                new IncompletePush(
                     row.get(0).asLong(),
                     row.get(1).asText(),
                     row.get(2).asText(),
