@@ -135,7 +135,7 @@ function tableCards({ messages, destinations, rules }) {
 /** Replaces only the cards that have changed. */
 function show(response) {
   const cards = response.problem
-    ? [card("wide", "Alerts", "The alerts are not known.", element("p", {}, response.problem))]
+    ? [card("wide", "Alerts", "Messages that rules send.", element("p", {}, response.problem))]
     : tableCards(response);
   if (alertCards.children.length !== cards.length) alertCards.replaceChildren(...cards);
   cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));
