@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code hookline connect}. */
 @Command(
     name = "connect",
-    description = "Connect GitHub, GitLab, Gitea, Jira, PagerDuty, the deployment API or git.",
+    description = "Connect a source of changes, deployments, issues or incidents.",
     footer = {"", "Each can be run again. See docs/connect/providers.md."},
     synopsisSubcommandLabel = "SOURCE",
     subcommands = {
