@@ -68,6 +68,18 @@ class GitLabReconcilerIT extends SmallOrganisation {
   }
 
   @Test
+  void anImportedEventIsNotSent() throws Exception {
+    gitlab.log(HOOK, push(1), "503");
+    gitlab.log(HOOK, push(2), "503");
+    String imported =
+        new String(push(1).body(), UTF_8).replace("user_email", "hookline_delivered_at");
+    byte[] body = imported.replace("ada@acme.example", start.toString()).getBytes(UTF_8);
+    store(new OutgoingDelivery("gitlab", org, "push", "import:1:a", "", "application/json", body));
+
+    assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(2, 1, List.of()));
+  }
+
+  @Test
   void aRunThatDiesClaimsNothingAndTheNextRunSendsTheRest() throws Exception {
     reconcileAfter(0);
     OutgoingDelivery resentByHand = push(3);
