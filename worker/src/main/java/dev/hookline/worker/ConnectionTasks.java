@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,6 +46,10 @@ final class ConnectionTasks implements PeriodicTask {
   private final ConnectionStore store;
   private final JobWait job;
   private final Map<ConnectionStore.Key, Running> running = new ConcurrentHashMap<>();
+
+  /** They outlive a restart of the tasks, because an interrupted round may still be sending. */
+  private final Map<ConnectionStore.Key, Lock> locks = new ConcurrentHashMap<>();
+
   private String warning = "";
 
   ConnectionTasks(WorkerConfig config, ConnectionStore store, Optional<OutboxDatabase> outbox) {
@@ -111,15 +117,19 @@ final class ConnectionTasks implements PeriodicTask {
     return new Running(writtenAt, runners);
   }
 
-  /** A GitLab that was connected without an access token has no tasks. */
+  /**
+   * A GitLab that was connected without an access token has no tasks. The import and reconcile
+   * never overlap: each sends what is not stored, under ids of its own.
+   */
   private List<TaskRunner> startGitLab(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
     Optional<ApiConfig.GitLab> gitlab = store.read(key, "api", ApiConfig.GitLab.class);
     List<TaskRunner> runners = new ArrayList<>();
+    Lock lock = locks.computeIfAbsent(key, any -> new ReentrantLock());
     if (gitlab.isPresent()) {
       runners.add(
           new TaskRunner(
               "import-gitlab-" + key.org(),
-              () -> importTask(key, webhook),
+              () -> new ExclusiveTask(lock, importTask(key, webhook)),
               ImportTask.POLL_INTERVAL,
               Duration.ZERO));
     }
@@ -128,8 +138,10 @@ final class ConnectionTasks implements PeriodicTask {
           new TaskRunner(
               "reconcile-gitlab-" + key.org(),
               () ->
-                  ReconcileTask.ofGitLab(
-                      config, key.org(), gitlab.get(), webhook.secrets().get(0), job),
+                  new ExclusiveTask(
+                      lock,
+                      ReconcileTask.ofGitLab(
+                          config, key.org(), gitlab.get(), webhook.secrets().get(0), job)),
               config.reconcile().interval(),
               Duration.ZERO));
     }

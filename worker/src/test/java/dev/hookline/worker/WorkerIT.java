@@ -27,6 +27,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -93,6 +95,33 @@ class WorkerIT {
                         .body()
                         .contains("hookline_worker_backup_age_seconds "));
       }
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try")
+  void theImportAndTheReconcileOfGitLabNeverOverlap(@TempDir Path directory) throws Exception {
+    Path connections = directory.resolve("connections");
+    try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getLoopbackAddress());
+        Worker worker = start(directory, "exclusive", "connections: " + connections)) {
+      new ConnectionStore(connections)
+          .write(
+              new ConnectionStore.Key("acme", "gitlab"),
+              object(
+                  "webhook",
+                  object("secrets", List.of("s"), "url", "https://hooks.example"),
+                  "api",
+                  object("url", "http://127.0.0.1:" + silent.getLocalPort(), "token", "t")));
+
+      // One task waits for GitLab's response, so the other must wait for the lock.
+      await()
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  Thread.getAllStackTraces().keySet().stream()
+                      .filter(thread -> thread.getName().endsWith("-gitlab-acme"))
+                      .map(thread -> String.valueOf(LockSupport.getBlocker(thread)))
+                      .anyMatch(blocker -> blocker.contains("ReentrantLock")));
     }
   }
 

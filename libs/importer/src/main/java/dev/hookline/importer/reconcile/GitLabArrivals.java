@@ -1,5 +1,6 @@
 package dev.hookline.importer.reconcile;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.importer.EventKeys;
@@ -12,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +37,7 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
 
   private static final String SIMILAR_PAYLOADS =
       """
-      SELECT payload FROM normalized_events
+      SELECT payload, import_keys[1] FROM normalized_events
       WHERE org = {org:String} AND source = 'gitlab' AND event_type = {type:String} AND repo_id = {project:UInt64}
           AND received_at BETWEEN {since:DateTime64(3, 'UTC')} AND {until:DateTime64(3, 'UTC')}""";
 
@@ -61,8 +63,17 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
     return Stream.of(delivery.eventId(), delivery.deliveryId());
   }
 
-  /** Each hook sends an event with its own delivery id, so only the bodies can be compared. */
+  /**
+   * Each hook sends an event with its own delivery id, so the bodies are compared. If the payload
+   * was deleted, the import keys are compared.
+   */
   private boolean arrivedByOtherHook(GitLabDelivery delivery) {
+    List<EventKey> keys = KEYS.of(delivery.eventType(), delivery.body().toString());
+    Predicate<JsonNode> isSameEvent =
+        row ->
+            row.get(0).isNull()
+                ? !keys.isEmpty() && keys.get(0).number() == row.get(1).asLong()
+                : delivery.matches(row.get(0).asText());
     AtomicBoolean found = new AtomicBoolean();
     clickHouse.rows(
         Sql.of(SIMILAR_PAYLOADS)
@@ -71,7 +82,7 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
             .bind("project", delivery.projectId())
             .bind("since", delivery.deliveredAt().minus(TOLERANCE))
             .bind("until", delivery.deliveredAt().plus(TOLERANCE)),
-        row -> found.compareAndSet(false, delivery.matches(row.get(0).asText())));
+        row -> found.compareAndSet(false, isSameEvent.test(row)));
     return found.get();
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.config.Settings;
 import dev.hookline.importer.SmallOrganisation;
@@ -65,6 +66,19 @@ class GitLabReconcilerIT extends SmallOrganisation {
     gitlab.log("groups/acme/hooks/8", push(3), "503");
 
     assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(6, 1, List.of()));
+  }
+
+  @Test
+  void anEventOfTwoHooksCountsOnceAfterItsPayloadWasDeleted() throws Exception {
+    store(push(1));
+    tables.flush();
+    String deletePayloads =
+        "ALTER TABLE normalized_events UPDATE payload = NULL WHERE org = '%s' SETTINGS mutations_sync = 1";
+    tables.writer.execute(Sql.of(deletePayloads.formatted(org)));
+    gitlab.log(HOOK, push(1), "503");
+    gitlab.log(HOOK, push(2), "503");
+
+    assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(2, 1, List.of()));
   }
 
   @Test
