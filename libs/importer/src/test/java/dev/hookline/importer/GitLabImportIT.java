@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -241,6 +242,31 @@ class GitLabImportIT {
             tables.lines(
                 "SELECT number, additions, deletions, changed_files, deployed_at FROM v_pull_requests WHERE org = 'tags' ORDER BY number"))
         .containsExactly("1\t20\t4\t2\t2026-03-02 15:00:00.000", "4" + "\t\\N".repeat(4));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"deployments, 403", "environments, 403", "graphql, 403", "graphql, 500"})
+  void theNextImportMakesUpForAFailingEndpoint(String endpoint, int status) throws IOException {
+    String org = endpoint + status;
+    try (FakeApiServer server = new FakeApiServer(START)) {
+      GitLabProjects gitlab = afterTheWorkingDay(server);
+      server.fault =
+          request -> {
+            if (request.path().endsWith(endpoint)) {
+              request.status(status);
+              return true;
+            }
+            return gitlab.test(request);
+          };
+      assertThat(tables.runImport(org, gitlab.plan(true), directory, any -> {}).skipped())
+          .isNotEmpty();
+      server.fault = gitlab;
+      importAll(gitlab, org);
+    }
+
+    String events = "SELECT event_id, payload FROM normalized_events WHERE org = '%s'";
+    assertThat(tables.lines(events.formatted(org)))
+        .containsExactlyInAnyOrderElementsOf(tables.lines(events.formatted("day-imported")));
   }
 
   @Test

@@ -96,10 +96,10 @@ public final class GitLabImport {
     }
     ProjectDeployments deployments = new ProjectDeployments(project);
     if (project.hasCi() && project.has("environments")) {
-      project.step().attempt("deployments", deployments::emitAll);
+      project.attemptList("deployments", deployments::emitAll);
     }
     if (project.hasRule(rule -> rule.by() == Catalog.By.TAG)) {
-      project.step().attempt("tags", source::emitTags);
+      project.attemptList("tags", source::emitTags);
     }
     PushEvents.emitAll(source, branches, deployments.inProduction(), /* wasPushed= */ true);
   }

@@ -58,12 +58,23 @@ final class MergeRequestPages {
                 .query(QUERY, this::variables)
                 .path("nodes")
                 .forEach(node -> details.put(iid(node), node)));
+    if (details.isEmpty()) {
+      requireWorkingQuery();
+    }
     List<JsonNode> batch = pending.subList(0, requested);
     project.forEach(
         "merge request",
         batch.stream(),
         listed -> emit(listed, details.getOrDefault(iid(listed), object())));
     batch.clear();
+  }
+
+  /**
+   * Ends the step if the query fails even for no merge request. An event is sent only once, so a
+   * later import could not add the size or the draft state.
+   */
+  private void requireWorkingQuery() {
+    project.query(QUERY, failures -> object("iids", List.of("0")));
   }
 
   /** Each retry asks for a quarter of the merge requests, and the second retry for only one. */

@@ -34,10 +34,13 @@ final class ProjectDeployments {
    * deployment that changes meanwhile pushes no other deployment onto a page that was read.
    */
   void emitAll() {
-    project.forEach(
-        "deployment",
-        project.list("/deployments?order_by=updated_at&sort=desc&updated_after=" + project.since()),
-        this::emitDeployment);
+    project
+        .list("/deployments?order_by=updated_at&sort=desc&updated_after=" + project.since())
+        .forEach(
+            deployment -> {
+              readTiersOnce();
+              project.attempt("deployment", deployment, () -> emitDeployment(deployment));
+            });
   }
 
   /** Returns the {@code ref} and {@code sha} of each emitted deployment to production. */
@@ -79,12 +82,15 @@ final class ProjectDeployments {
   }
 
   /** Reads the environments at the first call, because a deployment does not name its tier. */
-  private String tier(String environment) {
+  private void readTiersOnce() {
     if (tiers.isEmpty()) {
       for (JsonNode listed : project.list("/environments").toList()) {
         tiers.put(listed.path("name").asText(), listed.path("tier").asText(""));
       }
     }
+  }
+
+  private String tier(String environment) {
     return tiers.computeIfAbsent(environment, deleted -> "");
   }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitLabApi;
 import dev.hookline.importer.host.GraphQl;
 import dev.hookline.importer.host.RepositoryStep;
@@ -59,6 +60,16 @@ record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEvents
   /** Returns the URL of a page of the project, such as {@code pipelines/7}. */
   String url(String page) {
     return text(project, "/web_url") + "/-/" + page;
+  }
+
+  /** Imports a whole list. If that fails, the step continues, and the next import repeats it. */
+  void attemptList(String name, Runnable work) {
+    try {
+      work.run();
+    } catch (ApiException e) {
+      step().skip(name, e.getMessage());
+      step().readAgain();
+    }
   }
 
   Stream<JsonNode> list(String suffix) {

@@ -70,6 +70,8 @@ public final class GitLabProjects implements Predicate<Context> {
       respond(request, path.group(2).replaceFirst(".*/", ""), items);
     } else if (request.path().equals("/api/v4/groups/acme/projects")) {
       respond(request, "projects", projects.values().stream().map(state -> state.project));
+    } else if (request.path().equals("/api/v4/user")) {
+      request.result("{}");
     } else if (request.path().equals("/api/graphql")) {
       JsonNode query = FakeApiServer.json(request.bodyAsBytes());
       JsonNode page = query(text(query, "/operationName"), query.get("variables"));
@@ -121,6 +123,9 @@ public final class GitLabProjects implements Predicate<Context> {
     if (operation.equals("MergeRequests")) {
       List<JsonNode> nodes = new ArrayList<>();
       for (JsonNode iid : variables.get("iids")) {
+        if (iid.asInt() == 0) {
+          continue;
+        }
         JsonNode notes = connection(project.lists.all("notes/" + iid.asText()), variables);
         nodes.add(project.details(iid.asText()).set("notes", notes));
       }
