@@ -5,13 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GiteaApi;
 import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.gitea.CommitFetcher;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
 import io.javalin.http.Context;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,6 +96,34 @@ class CommitFetcherIT extends SmallOrganisation {
     assertThat(tables.lines(fetched.formatted(org))).containsExactly(sha(3));
   }
 
+  @Test
+  void aRoundDoesNotReadTheRepositoriesWithoutANewPush() throws IOException {
+    String history =
+        """
+        INSERT INTO commits (org, source, repo_id, event_id, pushed_at)
+        SELECT {org:String}, 'gitea', 2, toString(cityHash64(number)), now() - number * 300 FROM numbers(300000)""";
+    // A merge would put the new rows into one part with the history.
+    tables.writer.execute(Sql.of("SYSTEM STOP MERGES commits"));
+    tables.writer.execute(Sql.of(history).bind("org", org));
+    api.fault = this::answer;
+    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+      CommitFetcher fetcher =
+          fetcher(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()));
+      fetcher.run();
+      proxy.rowsRead();
+      receivePush("main", 1, 9, 8, daysAgo(1));
+      tables.flush();
+
+      fetcher.run();
+
+      assertThat(accepted).hasSize(1);
+      assertThat(proxy.rowsRead()).isBetween(1L, 100_000L);
+    } finally {
+      tables.writer.execute(Sql.of("TRUNCATE TABLE commits"));
+      tables.writer.execute(Sql.of("SYSTEM START MERGES commits"));
+    }
+  }
+
   private void receivePush(String branch, int before, int after, int total, Instant at) {
     List<ObjectNode> commits =
         IntStream.range(0, Math.min(5, total))
@@ -158,9 +191,12 @@ class CommitFetcherIT extends SmallOrganisation {
   }
 
   private CommitFetcher fetcher() {
+    return fetcher(tables.writer);
+  }
+
+  private CommitFetcher fetcher(ClickHouseClient clickHouse) {
     ApiConfig.Gitea config = new ApiConfig.Gitea(api.url(), new Secret(FakeApiServer.TOKEN));
-    return new CommitFetcher(
-        new GiteaApi(config, api, line -> {}), org, tables.writer, accepted::add);
+    return new CommitFetcher(new GiteaApi(config, api, line -> {}), org, clickHouse, accepted::add);
   }
 
   private void store() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.factstore.PushWatcher;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.ApiFields;
 import dev.hookline.importer.api.GiteaApi;
@@ -43,7 +44,11 @@ public final class CommitFetcher {
   private final String org;
   private final ClickHouseClient clickHouse;
   private final Consumer<OutgoingDelivery> gateway;
+  private final PushWatcher watcher;
   private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
+
+  /** The repositories that may have an incomplete push. */
+  private final Set<Long> pendingRepoIds = new HashSet<>();
 
   /** The pushes whose events the gateway has accepted, and ClickHouse does not have yet. */
   private final Set<IncompletePush> inFlight = new HashSet<>();
@@ -59,13 +64,13 @@ public final class CommitFetcher {
     this.org = org;
     this.clickHouse = clickHouse;
     this.gateway = gateway;
+    this.watcher = new PushWatcher(clickHouse, org, GiteaProvider.NAME);
   }
 
   /** Runs one round, newest push first. Without a new incomplete push it sends no request. */
   public void run() {
     pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));
-    List<IncompletePush> pushes =
-        IncompletePush.notFetched(clickHouse, org, pausesByRepoId.keySet());
+    List<IncompletePush> pushes = nextPushes();
     inFlight.retainAll(pushes);
     for (IncompletePush push : pushes) {
       if (inFlight.contains(push) || pausesByRepoId.containsKey(push.repoId())) {
@@ -86,6 +91,22 @@ public final class CommitFetcher {
   /** Returns a message for each repository that is paused because it could not be read. */
   public List<String> problems() {
     return pausesByRepoId.values().stream().map(Pause::message).toList();
+  }
+
+  /** A repository stays pending until the events of all its incomplete pushes are stored. */
+  private List<IncompletePush> nextPushes() {
+    pendingRepoIds.addAll(watcher.poll());
+    Set<Long> repoIds = new HashSet<>(pendingRepoIds);
+    repoIds.removeAll(pausesByRepoId.keySet());
+    if (repoIds.isEmpty()) {
+      return List.of();
+    }
+    List<IncompletePush> pushes = IncompletePush.notFetched(clickHouse, org, repoIds);
+    if (pushes.size() < IncompletePush.MAX_PER_ROUND) {
+      pendingRepoIds.removeAll(repoIds);
+      pushes.forEach(push -> pendingRepoIds.add(push.repoId()));
+    }
+    return pushes;
   }
 
   /** Returns the commits of a push, newest first; none if Gitea no longer has them. */

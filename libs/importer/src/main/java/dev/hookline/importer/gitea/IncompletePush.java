@@ -27,17 +27,20 @@ record IncompletePush(
     String afterSha,
     long commitCount) {
 
+  static final int MAX_PER_ROUND = 50;
+
   private static final String NOT_FETCHED =
       """
       WITH recent AS (
           SELECT repo_id, event_id, ref, on_default_branch, pushed_at, before_sha, after_sha, commit_count
           FROM pushes
           WHERE org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
-              AND NOT is_tag AND NOT deleted AND commit_count > 0 AND repo_id NOT IN {paused:Array(UInt64)}
+              AND NOT is_tag AND NOT deleted AND commit_count > 0 AND repo_id IN {repos:Array(UInt64)}
       ),
       listed AS (
           SELECT repo_id, event_id, position, sha, authored_at FROM commits
           WHERE org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+              AND repo_id IN {repos:Array(UInt64)}
       ),
       looking_forced AS (
           SELECT recent.event_id FROM recent
@@ -54,7 +57,7 @@ record IncompletePush(
               WHERE org = {org:String} AND source = 'gitea' AND event_type = {type:String}
                   AND received_at > now() - INTERVAL 8 DAY)
       ORDER BY pushed_at DESC, event_id
-      LIMIT 50""";
+      LIMIT {limit:UInt32}""";
 
   /**
    * The last push before the time gives the tip. Without such a push, the first later push does.
@@ -67,14 +70,18 @@ record IncompletePush(
       ORDER BY distance >= 0, abs(distance)
       LIMIT 1""";
 
-  /** Returns the newest 50 pushes of the last 7 days whose commits no stored event has. */
+  /**
+   * Returns the newest pushes of the last 7 days whose commits no stored event has. The tables are
+   * not sorted by time, so this scans all pushes and commits of the given repositories.
+   */
   static List<IncompletePush> notFetched(
-      ClickHouseClient clickHouse, String org, Set<Long> pausedRepoIds) {
+      ClickHouseClient clickHouse, String org, Set<Long> repoIds) {
     List<IncompletePush> pushes = new ArrayList<>();
     clickHouse.rows(
         Sql.of(NOT_FETCHED)
             .bind("org", org)
-            .bind("paused", List.copyOf(pausedRepoIds))
+            .bind("repos", List.copyOf(repoIds))
+            .bind("limit", MAX_PER_ROUND)
             .bind("prefix", Push.FETCHED_COMMITS_PREFIX)
             .bind("type", GitHubCommitParents.EVENT_TYPE),
         row ->
