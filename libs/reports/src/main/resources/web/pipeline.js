@@ -58,7 +58,7 @@ export const pipelineCard = element(
       arrow({ duplicates: "{} duplicates" }),
       part("redis", "Redis", "spots duplicates"),
     ),
-    arrow({ accepted: "{} accepted, with duplicates" }),
+    arrow({ accepted: "{} accepted, with any duplicates" }),
     part("kafka", "Kafka", "keeps each event"),
     arrow({ lag_records: "lag {} events", checkpoint_age_seconds: "checkpoint {} ago" }),
     part("job", "Flink job", "counts each once"),

@@ -36,7 +36,7 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
     ListItems items = new ListItems(wording);
     return new TracePage(
         "Deployment of " + deployment.text("service"),
-        "%s to %s".formatted(deployment.text("service"), deployment.text("environment")),
+        "%s to %s".formatted(deployment.text("service"), ListItems.environment(deployment)),
         ListItems.statusOfDeployment(deployment),
         answer(ResultRow.total(changes))
             + (deployment.isTrue("is_sha_guessed") ? " " + Guesses.ASSUMED_ROLLBACK : "")

@@ -34,11 +34,19 @@ record ListItems(Wording wording) {
     return incident.has("resolved_at") ? new Status("Resolved", "") : new Status("Open", "bad");
   }
 
+  /** Returns where a deployment went. A release, a tag or a workflow names no environment. */
+  static String environment(ResultRow deployment) {
+    if (!deployment.text("environment").isEmpty()) {
+      return deployment.text("environment");
+    }
+    return deployment.isTrue("is_production") ? "production" : "an unnamed environment";
+  }
+
   Item deployment(String name, ResultRow deployment) {
     return new Item(
         name,
         link(deployment),
-        "to " + deployment.text("environment"),
+        "to " + environment(deployment),
         statusOfDeployment(deployment),
         wording.time(deployment.time("live_at")));
   }
