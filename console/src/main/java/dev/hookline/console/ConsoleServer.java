@@ -74,6 +74,9 @@ public final class ConsoleServer implements AutoCloseable {
           request.attribute(PEOPLE, access.check(request));
         });
     routes.get("/readyz", request -> request.result("ok\n"));
+    // The browser keeps the password of the address that 'up' prints. The redirect names the
+    // host, which removes the password from the page's address, and so from its links.
+    routes.get("/sign-in", request -> request.status(303).header("Location", "//" + request.host() + "/"));
     routes.get(
         "/metrics",
         request ->

@@ -70,7 +70,8 @@ final class PasswordCheck {
               .formatted(peer.getHostAddress(), failureCount + 1, MAX_FAILURES));
     }
     throw new UnauthorizedResponse(
-        "Give the console's password, with any user name or as a bearer token.");
+        "Give the console's password, with any user name or as a bearer token."
+ + " For the local stack, 'hookline up' prints an address that signs you in.");
   }
 
   /** Returns the password in the header, or an empty string if the header is malformed. */

@@ -1,5 +1,6 @@
 package dev.hookline.console;
 
+import dev.hookline.testsupport.browser.Browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -107,6 +108,18 @@ class ConsoleServerIT {
       assertThat(get("/", LOCAL, forwarded, "Authorization: Basic !")).startsWith("401");
     }
     assertThat(get("/", LOCAL, bearer)).startsWith("429").contains("Retry-After: 60");
+  }
+
+  @Test
+  void theSignInAddressOpensThePageAndLeavesNoPasswordInItsLinks() {
+    start(Map.of("password", "sixteen:letters!"));
+    try (Browser browser = new Browser()) {
+      browser.open("http://hookline:sixteen%3Aletters%21@127.0.0.1:" + port + "/sign-in");
+      assertThat(browser.strings("[...document.links].map(link => link.href)"))
+          .isNotEmpty().noneMatch(link -> link.contains("sixteen"));
+      browser.open("http://127.0.0.1:" + port + "/?page=system");
+      assertThat(browser.takeErrors()).isEmpty();
+    }
   }
 
   @Test

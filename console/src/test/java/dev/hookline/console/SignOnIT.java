@@ -188,6 +188,9 @@ class SignOnIT {
         Map.of("/api/panel", Panels.all().keySet(), "/api/explain", Panels.explanations().keySet());
     List<String> requests = new ArrayList<>(List.of("/", "/app.js"));
     for (String path : console.paths()) {
+if (path.equals("/sign-in")) {
+continue; // a redirect without a body
+}
       for (String name : names.getOrDefault(path, Set.of(""))) {
         requests.add(
             path

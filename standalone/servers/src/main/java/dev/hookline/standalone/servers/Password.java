@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The passwords of ClickHouse's five users, Redis and PostgreSQL. Each password is in a file such
+ * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL. Each password is in a file such
  * as {@code passwords/analyst}, which only its owner can read. The servers read these files at
  * every start.
  */
@@ -29,6 +29,7 @@ public enum Password {
   WRITER,
   AUDITOR,
   ANALYST,
+  CONSOLE,
   REDIS,
   OUTBOX;
 
@@ -100,7 +101,8 @@ public enum Password {
     return "HOOKLINE_" + name() + "_PASSWORD";
   }
 
-  private Path file(DataDirectory stack) {
+  /** Returns its file, which exists once this release has started the stack. */
+  public Path file(DataDirectory stack) {
     return stack.data("passwords").resolve(label());
   }
 

@@ -1,5 +1,10 @@
 package dev.hookline.standalone.command;
 
+import dev.hookline.standalone.servers.Password;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
@@ -141,7 +146,7 @@ public final class UpCommand implements Callable<Integer> {
         .ifPresent(
             page -> {
               endpoints.put("console", page.toString());
-              terminal.print("  web page   " + page);
+              terminal.print("  web page   " + describeConsole(page));
             });
     installation
         .endpoints()
@@ -160,5 +165,28 @@ public final class UpCommand implements Callable<Integer> {
     }
     terminal.result(result);
     return state.message().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  /** Only a terminal gets the address with the password: other output may end in a log. */
+  private String describeConsole(URI page) {
+    DataDirectory stack = new DataDirectory(context.home());
+    Path file = Password.CONSOLE.file(stack);
+    if (!Files.exists(file)) {
+      return page.toString();
+    }
+    if (json || !stdoutIsTerminal()) {
+      return page + " (any user name; the password is in " + file + ")";
+    }
+    String password = URLEncoder.encode(Password.CONSOLE.read(stack), StandardCharsets.UTF_8).replace("+", "%20");
+    return "http://hookline:%s@%s/sign-in".formatted(password, page.getRawAuthority());
+  }
+
+  /** {@code System.console()} cannot tell: some versions of Java also have a console in a pipe. */
+  private static boolean stdoutIsTerminal() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty).*");
+    } catch (IOException e) {
+      return false;
+    }
   }
 }

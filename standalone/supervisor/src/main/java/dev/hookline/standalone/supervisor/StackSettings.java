@@ -50,6 +50,9 @@ public final class StackSettings {
   /** The variable with the number of TaskManagers. One has all the slots that the job needs. */
   public static final String TASK_MANAGERS = "HOOKLINE_TASK_MANAGERS";
 
+  /** If this variable is {@code true}, the console does not get the generated password. */
+  public static final String OPEN_CONSOLE = "HOOKLINE_CONSOLE_OPEN";
+
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
   private static final int MAX_PORT = 65_535;
 
@@ -278,6 +281,9 @@ public final class StackSettings {
   Map<String, String> environment() {
     Path home = context.home();
     Map<String, String> variables = new HashMap<>(Password.variables(new DataDirectory(home)));
+    if (Boolean.parseBoolean(context.environment().get(OPEN_CONSOLE))) {
+      variables.keySet().removeIf(name -> name.startsWith("HOOKLINE_CONSOLE_PASSWORD"));
+    }
     variables.put(portVariable("gateway"), Integer.toString(port("gateway")));
     variables.put(portVariable("admin"), Integer.toString(port("admin")));
     variables.put("HOOKLINE_KAFKA", address("kafka"));

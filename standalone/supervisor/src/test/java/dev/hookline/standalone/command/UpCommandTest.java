@@ -1,5 +1,7 @@
 package dev.hookline.standalone.command;
 
+import dev.hookline.standalone.servers.Password;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -49,6 +51,14 @@ class UpCommandTest {
     assertThat(run.out())
         .contains("http://127.0.0.1:8080", "hookline query", "redis      not installed")
         .doesNotContain("password");
+  }
+
+  @Test
+  void outsideATerminalOnlyTheFileOfTheConsolesPasswordIsPrinted() {
+    DataDirectory stack = new DataDirectory(home);
+    Password.prepareAll(stack, Map.of());
+    CommandRun run = CommandRun.of(home, "up");
+    assertThat(run.out() + run.err()).contains("passwords/console").doesNotContain(Password.CONSOLE.read(stack));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.hookline.simulator.system;
 
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.standalone.servers.DataDirectory;
+import java.net.URLConnection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,19 +63,22 @@ record AlertsChecks(Path home, AlertsDemo demo) {
   /** That includes the rule that waits for the lag of the real job. */
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
     URI console = target().console().orElseThrow();
+String password = Password.CONSOLE.read(new DataDirectory(home));
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {
-              try (InputStream json = console.resolve("/api/alerts").toURL().openStream()) {
+              URLConnection request = console.resolve("/api/alerts").toURL().openConnection();
+request.setRequestProperty("Authorization", "Bearer " + password);
+try (InputStream json = request.getInputStream()) {
                 JsonNode rules = new ObjectMapper().readTree(json).path("rules");
                 assertThat(rules).isNotEmpty().allSatisfy(AlertsChecks::assertState);
               }
             });
     if (Browser.isInstalled()) {
       try (Browser browser = new Browser()) {
-        browser.open(console + "/?page=system");
+        browser.open("http://hookline:%s@%s/?page=system".formatted(password, console.getAuthority()));
         browser.awaitText("#alerts", TEXT);
         browser.awaitText("#alerts", "confirmed: HTTP 200");
         assertThat(browser.takeErrors()).isEmpty();
