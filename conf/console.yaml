@@ -6,6 +6,8 @@ publishedOn: "${HOOKLINE_CONSOLE_PUBLISHED_ON:-}"
 allowedHosts: ["${HOOKLINE_CONSOLE_NAME:-localhost}"]
 # at least 16 characters; beyond loopback, this or signOn is required
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+# opens only /api/v1; at least 16 characters
+readToken: "${HOOKLINE_READ_TOKEN:-}"
 # docs/install/access.md#sign-on
 #signOn: {proxies: [127.0.0.1], peopleGroup: hookline-people}
 # visible: show logins and payloads

@@ -112,6 +112,7 @@ erasure:
 {{- define "hookline.consoleSettings" -}}
 listen: 0.0.0.0:8083
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+readToken: "${HOOKLINE_READ_TOKEN:-}"
 admin: http://{{ .Release.Name }}-admin:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084

@@ -10,6 +10,7 @@ import dev.hookline.cli.command.EraseCommand;
 import dev.hookline.cli.command.ExplainCommand;
 import dev.hookline.cli.command.FindingsCommand;
 import dev.hookline.cli.command.ImportCommand;
+import dev.hookline.cli.command.McpCommand;
 import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.OutboxCommand;
 import dev.hookline.cli.command.PanelCommand;
@@ -60,6 +61,7 @@ import picocli.CommandLine.ScopeType;
       ReportCommand.class,
       CatalogCommand.class,
       QueryCommand.class,
+      McpCommand.class,
       AuditCommand.class,
       BackupCommand.class,
       RebuildCommand.class,

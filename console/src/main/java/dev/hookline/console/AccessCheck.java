@@ -7,6 +7,7 @@ import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,9 +15,13 @@ import org.slf4j.LoggerFactory;
 final class AccessCheck {
   private static final Logger LOG = LoggerFactory.getLogger(AccessCheck.class);
 
+  /** Matches no dot segment and no escape, which could lead to another route. */
+  private static final Pattern READ_API = Pattern.compile("/api/v1/\\w+(\\.json)?");
+
   private final HostCheck hosts;
   private final Optional<ProxySignOn> signOn;
   private final Optional<PasswordCheck> password;
+  private final Optional<PasswordCheck> readToken;
   private final PeopleVisibility people;
 
   AccessCheck(ConsoleConfig config) {
@@ -24,6 +29,8 @@ final class AccessCheck {
     signOn = config.signOn().map(ProxySignOn::new);
     password =
         config.password().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
+    readToken =
+        config.readToken().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
     people = config.people();
   }
 
@@ -44,6 +51,10 @@ final class AccessCheck {
     Optional<PeopleVisibility> signedOn = signOn.flatMap(proxy -> proxy.check(peer, request));
     if (signedOn.isPresent()) {
       return signedOn.get();
+    }
+    if (readToken.isPresent() && READ_API.matcher(request.path()).matches()) {
+      readToken.get().check(peer, request.header("Authorization"));
+      return PeopleVisibility.HIDDEN;
     }
     if (password.isPresent()) {
       password.get().check(peer, request.header("Authorization"));

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
  * @param publishedOn in a container, the host's address at which the port is published
  * @param allowedHosts further names at which the console answers
  * @param password accepted in Basic authentication with any user name, or as a bearer token
+ * @param readToken the bearer token of {@code /api/v1}, which opens nothing else
  * @param signOn the proxy that signs users on
  * @param people whether everyone sees logins and payloads
  * @param clickhouse the server, which is read as the analyst
@@ -31,6 +32,7 @@ public record ConsoleConfig(
     Optional<String> publishedOn,
     List<String> allowedHosts,
     Optional<Secret> password,
+    Optional<Secret> readToken,
     Optional<SignOnConfig> signOn,
     @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
@@ -53,16 +55,21 @@ public record ConsoleConfig(
               + host
               + "; set it or 'signOn', or listen on 127.0.0.1");
     }
-    if (password.isPresent() && password.get().reveal().length() < MIN_PASSWORD_LENGTH) {
-      throw new SettingException(
-          "password",
-          "must have at least "
-              + MIN_PASSWORD_LENGTH
-              + " characters; generate one with 'openssl rand -hex 16'");
-    }
+    validateLength("password", password);
+    validateLength("readToken", readToken);
     if (signOn.isPresent() && people == PeopleVisibility.VISIBLE) {
       throw new SettingException(
           "people", "must be hidden with 'signOn'; set 'signOn.peopleGroup' instead");
+    }
+  }
+
+  private static void validateLength(String setting, Optional<Secret> secret) {
+    if (secret.isPresent() && secret.get().reveal().length() < MIN_PASSWORD_LENGTH) {
+      throw new SettingException(
+          setting,
+          "must have at least "
+              + MIN_PASSWORD_LENGTH
+              + " characters; generate one with 'openssl rand -hex 16'");
     }
   }
 }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.reports.api.ReadOperation;
 import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.ParameterException;
 import dev.hookline.reports.panel.PeopleVisibility;
@@ -58,6 +59,7 @@ public final class ConsoleServer implements AutoCloseable {
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               javalin.staticFiles.add("/web", Location.CLASSPATH);
               addRoutes(javalin, config);
+              addReadApi(javalin);
             });
   }
 
@@ -76,7 +78,8 @@ public final class ConsoleServer implements AutoCloseable {
     routes.get("/readyz", request -> request.result("ok\n"));
     // The browser keeps the password of the address that 'up' prints. The redirect names the
     // host, which removes the password from the page's address, and so from its links.
-    routes.get("/sign-in", request -> request.status(303).header("Location", "//" + request.host() + "/"));
+    routes.get(
+        "/sign-in", request -> request.status(303).header("Location", "//" + request.host() + "/"));
     routes.get(
         "/metrics",
         request ->
@@ -112,6 +115,16 @@ public final class ConsoleServer implements AutoCloseable {
     routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
         HttpResponseException.class, (e, request) -> sendError(request, e.getStatus(), e));
+  }
+
+  private void addReadApi(JavalinConfig javalin) {
+    addCached(javalin, "v1/openapi.json", (panels, parameters) -> ReadOperation.openApi());
+    for (ReadOperation operation : ReadOperation.values()) {
+      addCached(
+          javalin,
+          "v1/" + operation.id(),
+          (panels, parameters) -> operation.answer(clickhouse, parameters));
+    }
   }
 
   private void addCached(

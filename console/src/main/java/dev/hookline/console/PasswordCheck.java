@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the console's single password. It logs failures, and throttles their address. */
+/**
+ * Checks the console's password or its read token. It logs failures, and throttles their address.
+ */
 final class PasswordCheck {
 
   /** An address's failures are forgotten this long after its last failure. */
@@ -71,7 +73,8 @@ final class PasswordCheck {
     }
     throw new UnauthorizedResponse(
         "Give the console's password, with any user name or as a bearer token."
- + " For the local stack, 'hookline up' prints an address that signs you in.");
+            + " If the console has a read token, /api/v1 needs that token instead."
+            + " For the local stack, 'hookline up' prints an address that signs you in.");
   }
 
   /** Returns the password in the header, or an empty string if the header is malformed. */

@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-import dev.hookline.testsupport.browser.Browser;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -116,7 +116,8 @@ class ConsoleServerIT {
     try (Browser browser = new Browser()) {
       browser.open("http://hookline:sixteen%3Aletters%21@127.0.0.1:" + port + "/sign-in");
       assertThat(browser.strings("[...document.links].map(link => link.href)"))
-          .isNotEmpty().noneMatch(link -> link.contains("sixteen"));
+          .isNotEmpty()
+          .noneMatch(link -> link.contains("sixteen"));
       browser.open("http://127.0.0.1:" + port + "/?page=system");
       assertThat(browser.takeErrors()).isEmpty();
     }

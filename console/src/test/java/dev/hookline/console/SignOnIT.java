@@ -188,9 +188,13 @@ class SignOnIT {
         Map.of("/api/panel", Panels.all().keySet(), "/api/explain", Panels.explanations().keySet());
     List<String> requests = new ArrayList<>(List.of("/", "/app.js"));
     for (String path : console.paths()) {
-if (path.equals("/sign-in")) {
-continue; // a redirect without a body
-}
+      if (path.equals("/sign-in")) {
+        continue; // a redirect without a body
+      }
+      if (path.startsWith("/api/v1/")) {
+        requests.add(path + (path.endsWith("where") ? "?org=acme&q=a" : "?org=acme"));
+        continue;
+      }
       for (String name : names.getOrDefault(path, Set.of(""))) {
         requests.add(
             path

@@ -1,5 +1,6 @@
 package dev.hookline.cli.command;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -14,6 +15,8 @@ import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,17 +53,22 @@ public final class ExplainCommand implements Callable<Integer> {
       description = "One column of the panel, such as merged for pull-requests.")
   private String series;
 
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean json;
+
   ExplainCommand(CliContext context) {
     this.context = context;
   }
 
   @Override
   public Integer call() {
-    Terminal terminal = context.terminal(false);
+    Terminal terminal = context.terminal(json);
     if (metric == null) {
       Panels.explanations()
           .values()
           .forEach(known -> terminal.print("%-24s %s".formatted(known.metric(), known.about())));
+      terminal.result(
+          new ObjectMapper().valueToTree(Map.of("metrics", Panels.explanations().keySet())));
       return ExitCode.OK;
     }
     if (limit < 1 || limit > 5000) {
@@ -89,6 +97,16 @@ public final class ExplainCommand implements Callable<Integer> {
             "\n%d of %d; --limit lists more"
                 .formatted(result.table().rows().size(), result.candidates()));
       }
+      terminal.result(
+          result
+              .table()
+              .toJson()
+              .put("metric", metric)
+              .put("filter", result.filter())
+              .put("unit", explanation.unit().name().toLowerCase(Locale.ROOT))
+              .put("summary", result.total())
+              .put("not_counted", result.notCounted())
+              .put("candidates", result.candidates()));
     }
     return ExitCode.OK;
   }

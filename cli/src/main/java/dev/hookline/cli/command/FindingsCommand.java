@@ -3,8 +3,6 @@ package dev.hookline.cli.command;
 import static dev.hookline.cli.CliContext.COMMAND;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
@@ -13,9 +11,9 @@ import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.findings.FindingStore;
+import dev.hookline.reports.api.FindingsAnswer;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ParameterException;
@@ -33,27 +31,6 @@ import picocli.CommandLine.Option;
     footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."},
     mixinStandardHelpOptions = true)
 public final class FindingsCommand implements Callable<Integer> {
-
-  private static final String FINDINGS =
-      """
-      SELECT * EXCEPT (org, computed_at) FROM v_findings
-      WHERE org = {org:String}
-        AND ({service:String} = '' OR has(services, {service:String}))
-        AND ({team:String} = '' OR has(if(empty(teams) AND notEmpty(services), ['no team'], teams), {team:String}))
-      ORDER BY position
-      """;
-
-  private static final String SERIES =
-      """
-      SELECT
-        (SELECT maxOrNull(computed_at) FROM findings WHERE org = {org:String}) AS computed_at,
-        countIf(verdict <> 'too little data') AS tested_series,
-        countIf(verdict = 'too little data') AS series_with_too_little_data
-      FROM internal_series
-      WHERE org = {org:String}
-        AND ({service:String} = '' OR (subject_kind, subject) = ('service', {service:String}))
-        AND ({team:String} = '' OR {service:String} <> '' OR (subject_kind, subject) = ('team', {team:String}))
-      """;
 
   private final CliContext context;
 
@@ -89,12 +66,8 @@ public final class FindingsCommand implements Callable<Integer> {
     if (refresh) {
       new FindingStore(installation.requireWriter()).update(org, facts.now());
     }
-    Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    analyst.forEachRow(Sql.of(SERIES).bindAll(filter), result::setAll);
-    ArrayNode findings = result.putArray("findings");
-    analyst.forEachRow(Sql.of(FINDINGS).bindAll(filter), findings::add);
-    findings.forEach(finding -> print(terminal, finding));
+    ObjectNode result = FindingsAnswer.read(analyst, org, service, team);
+    result.get("findings").forEach(finding -> print(terminal, finding));
     terminal.print(summary(result));
     terminal.result(result);
     return ExitCode.OK;

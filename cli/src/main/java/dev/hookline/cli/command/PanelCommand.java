@@ -1,5 +1,7 @@
 package dev.hookline.cli.command;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -48,17 +50,21 @@ public final class PanelCommand implements Callable<Integer> {
   @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
   private String period;
 
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean json;
+
   PanelCommand(CliContext context) {
     this.context = context;
   }
 
   @Override
   public Integer call() {
-    Terminal terminal = context.terminal(false);
+    Terminal terminal = context.terminal(json);
     Map<String, Panel> panels = new LinkedHashMap<>(Panels.all());
     panels.remove("findings"); // They have their own command.
     if (name == null) {
       list(terminal, panels.values());
+      terminal.result(new ObjectMapper().valueToTree(Map.of("panels", panels.keySet())));
       return ExitCode.OK;
     }
     Panel panel = panels.get(KnownNames.validate("panel", name, panels.keySet()));
@@ -82,9 +88,12 @@ public final class PanelCommand implements Callable<Integer> {
               : reader.warnings(panel, panelFilter);
       warnings.forEach(
           warning -> terminal.print("\n" + ControlCharacters.toOneLine(warning.line())));
-      if (isChartOfDelivery) {
-        reader.notes(panelFilter).forEach(note -> terminal.print("\n" + note));
-      }
+      List<String> doraNotes = isChartOfDelivery ? reader.notes(panelFilter) : List.of();
+      doraNotes.forEach(note -> terminal.print("\n" + note));
+      ObjectNode result = table.toJson().put("panel", name).put("filter", panelFilter.toString());
+      doraNotes.forEach(result.withArrayProperty("notes")::add);
+      warnings.stream().map(Warning::line).forEach(result.putArray("warnings")::add);
+      terminal.result(result);
     }
     panel
         .explains()

@@ -3,7 +3,10 @@ package dev.hookline.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.HooklineMain;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
@@ -14,13 +17,23 @@ import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.testsupport.junit.ServersExtension;
+import io.modelcontextprotocol.client.McpClient;
+import io.modelcontextprotocol.client.McpSyncClient;
+import io.modelcontextprotocol.client.transport.ServerParameters;
+import io.modelcontextprotocol.client.transport.StdioClientTransport;
+import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
+import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
+import io.modelcontextprotocol.spec.McpSchema.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -84,6 +97,50 @@ class WhereCommandIT {
     assertThat(installation.output("where", "--org=umbrella", "--json", "shop#1"))
         .contains("\"state\":\"live\"", "\"longest_wait\":{\"part\":\"pickup\"")
         .doesNotContain("ada\"", "bob");
+  }
+
+  @Test
+  void anMcpClientGetsTheAnswersAndTheErrors() {
+    ServerParameters server =
+        ServerParameters.builder(Jvm.JAVA.toString())
+            .args(
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                HooklineMain.class.getName(),
+                "mcp",
+                "--installation=" + installation.file())
+            .build();
+    var transport = new StdioClientTransport(server, new JacksonMcpJsonMapper(new ObjectMapper()));
+    Duration timeout = Duration.ofMinutes(3);
+    try (McpSyncClient client =
+        McpClient.sync(transport).initializationTimeout(timeout).requestTimeout(timeout).build()) {
+      assertThat(client.listTools().tools())
+          .extracting(Tool::name)
+          .containsExactly("dora", "findings", "where");
+      CallToolResult misspelt = client.callTool(new CallToolRequest("dora", Map.of("teem", "a")));
+      assertThat(misspelt.isError()).isTrue();
+      assertThat(misspelt.content().toString()).contains("did you mean team?");
+      CallToolResult live =
+          client.callTool(new CallToolRequest("where", Map.of("org", "umbrella", "q", "shop#1")));
+      assertThat(live.content().toString()).contains("\"state\":\"live\"");
+    }
+  }
+
+  @Test
+  void panelAndExplainPrintTheLeadTimeOfTheChangeAsJson() throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    JsonNode panel =
+        json.readTree(
+            installation.output("panel", "dora", "--org=umbrella", "--from=2025-03-01", "--json"));
+    JsonNode explanation =
+        json.readTree(
+            installation.output(
+                "explain", "lead-time", "--org=umbrella", "--from=2025-03-01", "--json"));
+
+    assertThat(panel.at("/rows/1/metric").asText()).isEqualTo("lead-time");
+    assertThat(panel.at("/rows/1/value").asLong()).isEqualTo(51 * 3_600);
+    assertThat(explanation.at("/rows/0/value").asLong()).isEqualTo(51 * 3_600);
   }
 
   @Test

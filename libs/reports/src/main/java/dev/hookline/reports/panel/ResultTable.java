@@ -1,6 +1,9 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.schema.ColumnUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +54,20 @@ public record ResultTable(
     public static Column number(String name) {
       return new Column(name, name, ColumnUnit.NUMBER);
     }
+  }
+
+  /** Returns {@code rows}, each with its raw values by column name, and {@code notes}. */
+  public ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ArrayNode objects = json.putArray("rows");
+    for (List<Cell> row : rows) {
+      ObjectNode object = objects.addObject();
+      for (int i = 0; i < columns.size(); i++) {
+        object.set(columns.get(i).name(), row.get(i).value());
+      }
+    }
+    notes.forEach(json.putArray("notes")::add);
+    return json;
   }
 
   /** Formats a query result and drops the hidden columns. */

@@ -19,9 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL. Each password is in a file such
- * as {@code passwords/analyst}, which only its owner can read. The servers read these files at
- * every start.
+ * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL. Each password is in
+ * a file such as {@code passwords/analyst}, which only its owner can read. The servers read these
+ * files at every start.
  */
 public enum Password {
   MIGRATION,
@@ -30,6 +30,7 @@ public enum Password {
   AUDITOR,
   ANALYST,
   CONSOLE,
+  READ_TOKEN,
   REDIS,
   OUTBOX;
 
@@ -98,7 +99,7 @@ public enum Password {
   }
 
   private String variable() {
-    return "HOOKLINE_" + name() + "_PASSWORD";
+    return "HOOKLINE_" + name() + (this == READ_TOKEN ? "" : "_PASSWORD");
   }
 
   /** Returns its file, which exists once this release has started the stack. */

@@ -1,10 +1,5 @@
 package dev.hookline.standalone.command;
 
-import dev.hookline.standalone.servers.Password;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
@@ -13,6 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
 import dev.hookline.standalone.supervisor.Home;
@@ -20,6 +16,10 @@ import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import dev.hookline.standalone.supervisor.Supervisor;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -177,14 +177,17 @@ public final class UpCommand implements Callable<Integer> {
     if (json || !stdoutIsTerminal()) {
       return page + " (any user name; the password is in " + file + ")";
     }
-    String password = URLEncoder.encode(Password.CONSOLE.read(stack), StandardCharsets.UTF_8).replace("+", "%20");
+    String password =
+        URLEncoder.encode(Password.CONSOLE.read(stack), StandardCharsets.UTF_8).replace("+", "%20");
     return "http://hookline:%s@%s/sign-in".formatted(password, page.getRawAuthority());
   }
 
   /** {@code System.console()} cannot tell: some versions of Java also have a console in a pipe. */
   private static boolean stdoutIsTerminal() {
     try {
-      return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().matches("/dev/(pts/|tty).*");
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/1"))
+          .toString()
+          .matches("/dev/(pts/|tty).*");
     } catch (IOException e) {
       return false;
     }

@@ -1,7 +1,5 @@
 package dev.hookline.standalone.command;
 
-import dev.hookline.standalone.servers.Password;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +8,7 @@ import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installations;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
@@ -17,6 +16,7 @@ import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,9 @@ class UpCommandTest {
     DataDirectory stack = new DataDirectory(home);
     Password.prepareAll(stack, Map.of());
     CommandRun run = CommandRun.of(home, "up");
-    assertThat(run.out() + run.err()).contains("passwords/console").doesNotContain(Password.CONSOLE.read(stack));
+    assertThat(run.out() + run.err())
+        .contains("passwords/console")
+        .doesNotContain(Password.CONSOLE.read(stack));
   }
 
   @Test

@@ -131,7 +131,7 @@ public final class Demo {
         Supervisor.start(
             context
                 .withDefault("HOOKLINE_PEOPLE", "visible")
-.withDefault(StackSettings.OPEN_CONSOLE, "true")
+                .withDefault(StackSettings.OPEN_CONSOLE, "true")
                 .withDefault(StackSettings.TASK_MANAGERS, "2"),
             context.root().resolve("conf/demo.yaml"),
             terminal);

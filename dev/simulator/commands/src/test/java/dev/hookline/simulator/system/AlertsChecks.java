@@ -1,8 +1,5 @@
 package dev.hookline.simulator.system;
 
-import dev.hookline.standalone.servers.Password;
-import dev.hookline.standalone.servers.DataDirectory;
-import java.net.URLConnection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,11 +10,14 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.simulator.demo.AlertsDemo;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,22 +63,23 @@ record AlertsChecks(Path home, AlertsDemo demo) {
   /** That includes the rule that waits for the lag of the real job. */
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
     URI console = target().console().orElseThrow();
-String password = Password.CONSOLE.read(new DataDirectory(home));
+    String password = Password.CONSOLE.read(new DataDirectory(home));
     await()
         .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {
               URLConnection request = console.resolve("/api/alerts").toURL().openConnection();
-request.setRequestProperty("Authorization", "Bearer " + password);
-try (InputStream json = request.getInputStream()) {
+              request.setRequestProperty("Authorization", "Bearer " + password);
+              try (InputStream json = request.getInputStream()) {
                 JsonNode rules = new ObjectMapper().readTree(json).path("rules");
                 assertThat(rules).isNotEmpty().allSatisfy(AlertsChecks::assertState);
               }
             });
     if (Browser.isInstalled()) {
       try (Browser browser = new Browser()) {
-        browser.open("http://hookline:%s@%s/?page=system".formatted(password, console.getAuthority()));
+        browser.open(
+            "http://hookline:%s@%s/?page=system".formatted(password, console.getAuthority()));
         browser.awaitText("#alerts", TEXT);
         browser.awaitText("#alerts", "confirmed: HTTP 200");
         assertThat(browser.takeErrors()).isEmpty();

@@ -1,0 +1,128 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.reports.api.ReadOperation;
+import dev.hookline.reports.panel.ParameterException;
+import io.modelcontextprotocol.json.McpJsonMapper;
+import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.server.McpServer;
+import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
+import io.modelcontextprotocol.server.McpSyncServer;
+import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
+import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
+import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
+import io.modelcontextprotocol.spec.McpSchema.Tool;
+import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code hookline mcp}. */
+@Command(
+    name = "mcp",
+    description = "Serve the DORA metrics, the findings and 'where' to a coding agent.",
+    footer = {
+      "",
+      "It speaks the Model Context Protocol on stdin and stdout; see docs/read/api.md."
+    },
+    mixinStandardHelpOptions = true)
+public final class McpCommand implements Callable<Integer> {
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+  @Spec private CommandSpec command;
+
+  McpCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    McpJsonMapper mapper = new JacksonMcpJsonMapper(new ObjectMapper());
+    CountDownLatch ended = new CountDownLatch(1);
+    McpSyncServer server =
+        McpServer.sync(new StdioServerTransportProvider(mapper, stdin(ended), context.out()))
+            .serverInfo("hookline", command.root().version()[0].replace("hookline ", ""))
+            // One call at a time: an agent cannot flood ClickHouse.
+            .immediateExecution(true)
+            .tools(
+                Stream.of(ReadOperation.values())
+                    .map(operation -> tool(operation, mapper))
+                    .toList())
+            .build();
+    ended.await();
+    server.closeGracefully();
+    return ExitCode.OK;
+  }
+
+  /** A client stops the server by closing stdin, which the SDK does not report. */
+  private static InputStream stdin(CountDownLatch ended) {
+    return new FilterInputStream(System.in) {
+      @Override
+      public int read(byte[] buffer, int offset, int length) throws IOException {
+        int count = super.read(buffer, offset, length);
+        if (count < 0) {
+          ended.countDown();
+        }
+        return count;
+      }
+    };
+  }
+
+  private SyncToolSpecification tool(ReadOperation operation, McpJsonMapper mapper) {
+    ObjectNode schema = JsonNodeFactory.instance.objectNode().put("type", "object");
+    ObjectNode properties = schema.putObject("properties");
+    ArrayNode required = schema.putArray("required");
+    for (JsonNode parameter : operation.parameters().values()) {
+      String name = parameter.get("name").asText();
+      properties
+          .putObject(name)
+          .put("type", "string")
+          .set("description", parameter.get("description"));
+      if (parameter.path("required").asBoolean()) {
+        required.add(name);
+      }
+    }
+    Tool tool =
+        Tool.builder()
+            .name(operation.id())
+            .description(operation.description())
+            .inputSchema(mapper, schema.toString())
+            .annotations(
+                new ToolAnnotations(null, /* readOnlyHint= */ true, null, null, null, null))
+            .build();
+    return new SyncToolSpecification(tool, (exchange, request) -> answer(operation, request));
+  }
+
+  /** Loads the installation for each call, so the stack may start after the agent. */
+  private CallToolResult answer(ReadOperation operation, CallToolRequest request) {
+    Map<String, String> arguments = new HashMap<>();
+    if (request.arguments() != null) {
+      request
+          .arguments()
+          .forEach((name, value) -> arguments.put(name, value == null ? "" : value.toString()));
+    }
+    try {
+      JsonNode answer = operation.answer(installationOption.load(context).analyst(), arguments);
+      return CallToolResult.builder().addTextContent(answer.toString()).build();
+    } catch (ParameterException | HooklineException e) {
+      return CallToolResult.builder().addTextContent(e.getMessage()).isError(true).build();
+    }
+  }
+}

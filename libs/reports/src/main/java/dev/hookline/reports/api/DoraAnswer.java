@@ -1,0 +1,50 @@
+package dev.hookline.reports.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
+import dev.hookline.schema.Panels;
+
+/** Gives the panel dora a stable shape. */
+final class DoraAnswer {
+  private DoraAnswer() {}
+
+  static ObjectNode read(ClickHouseClient clickhouse, PanelFilter filter) {
+    ResultTable table =
+        new PanelReader(clickhouse, PeopleVisibility.HIDDEN)
+            .panel(Panels.all().get("dora"), filter);
+    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    answer.put("from", filter.from().toString());
+    answer.put("to", filter.to().toString());
+    answer.put("previous_from", filter.previousFrom().toString());
+    ArrayNode metrics = answer.putArray("metrics");
+    table.toJson().get("rows").forEach(row -> metrics.add(metric(row)));
+    ArrayNode warnings = answer.putArray("warnings");
+    table.notes().forEach(warnings::add);
+    table.warnings().forEach(warning -> warnings.add(warning.line()));
+    return answer;
+  }
+
+  private static ObjectNode metric(JsonNode row) {
+    String name = row.get("metric").asText();
+    String unit =
+        switch (Panels.explanations().get(name).unit()) {
+          case NUMBER -> "per week";
+          case SHARE -> "share";
+          case SECONDS, WORKING_SECONDS -> "seconds";
+        };
+    ObjectNode metric = JsonNodeFactory.instance.objectNode().put("metric", name).put("unit", unit);
+    metric.set("value", row.get("value"));
+    metric.set("previous_value", row.get("before"));
+    metric.set("based_on", row.get("counts"));
+    metric.set("verdict", row.get("verdict"));
+    metric.set("band", row.get("band"));
+    return metric;
+  }
+}

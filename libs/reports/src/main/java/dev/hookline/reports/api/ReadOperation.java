@@ -1,0 +1,107 @@
+package dev.hookline.reports.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.search.Search;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * A route of the read API, which is also a tool of the MCP server. The OpenAPI description defines
+ * its parameters and its answer. No answer has a login or a payload.
+ */
+public enum ReadOperation {
+  DORA,
+  FINDINGS,
+  WHERE;
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final JsonNode OPEN_API = loadOpenApi();
+
+  /** Returns the OpenAPI description of all operations. */
+  public static JsonNode openApi() {
+    return OPEN_API.deepCopy();
+  }
+
+  /** Returns its name, such as {@code dora}. */
+  public String id() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns its path on the console. */
+  public String path() {
+    return "/api/v1/" + id();
+  }
+
+  /** Returns what it answers, in sentences. */
+  public String description() {
+    return definition().get("description").asText();
+  }
+
+  /** Returns OpenAPI's parameter objects by name. */
+  public Map<String, JsonNode> parameters() {
+    Map<String, JsonNode> parameters = new LinkedHashMap<>();
+    for (JsonNode reference : definition().get("parameters")) {
+      JsonNode parameter = OPEN_API.at(reference.get("$ref").asText().substring(1));
+      parameters.put(parameter.get("name").asText(), parameter.deepCopy());
+    }
+    return parameters;
+  }
+
+  /**
+   * Reads the answer.
+   *
+   * @throws dev.hookline.reports.panel.ParameterException if a parameter is invalid or unknown. A
+   *     misspelt filter must not give the numbers of the whole organisation
+   * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
+   */
+  public ObjectNode answer(ClickHouseClient clickhouse, Map<String, String> arguments) {
+    arguments
+        .keySet()
+        .forEach(name -> KnownNames.validate("parameter", name, parameters().keySet()));
+    KnownNames names = new KnownNames(clickhouse);
+    if (!arguments.getOrDefault("org", "").isEmpty()) {
+      KnownNames.validate("org", arguments.get("org"), names.organisations());
+    }
+    Instant now = Instant.now();
+    PanelFilter filter = PanelFilter.parse(arguments, names, now);
+    String org = filter.org();
+    FactProgress.Reading facts = new FactProgress(clickhouse).read().of(org);
+    ObjectNode answer =
+        switch (this) {
+          case DORA -> DoraAnswer.read(clickhouse, filter);
+          case FINDINGS -> FindingsAnswer.read(clickhouse, org, filter.service(), filter.team());
+          case WHERE ->
+              JSON.valueToTree(
+                  Search.find(
+                      clickhouse, org, arguments.getOrDefault("q", ""), filter.zone(), now));
+        };
+    ArrayNode warnings = answer.withArrayProperty("warnings");
+    facts.warnings(/* withErrors= */ false).forEach(warnings::add);
+    return answer.put("org", org);
+  }
+
+  private JsonNode definition() {
+    return OPEN_API.get("paths").get(path()).get("get");
+  }
+
+  private static JsonNode loadOpenApi() {
+    try (InputStream yaml = ReadOperation.class.getResourceAsStream("/read-api.yaml")) {
+      return new YAMLMapper().readTree(yaml);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

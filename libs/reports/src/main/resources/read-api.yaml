@@ -1,0 +1,241 @@
+openapi: 3.1.0
+info:
+  title: Hookline's read API
+  version: "1"
+  description: The console serves it. A release may add fields and values. The wording of sentences is not stable.
+security: [{token: []}]
+paths:
+  /api/v1/dora:
+    get:
+      operationId: dora
+      description: >-
+        The five DORA metrics of an organisation, team, service or repository, beside those of the previous period.
+        A null value is not known. The warnings say what could make the numbers wrong.
+      parameters:
+        - $ref: "#/components/parameters/org"
+        - $ref: "#/components/parameters/team"
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/repo"
+        - $ref: "#/components/parameters/from"
+        - $ref: "#/components/parameters/to"
+        - $ref: "#/components/parameters/tz"
+      responses:
+        "200":
+          description: The answer.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Dora"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/findings:
+    get:
+      operationId: findings
+      description: >-
+        What changed in delivery in the last 26 weeks, and since when: shifts of metrics, stalled services,
+        and flaky or starved CI jobs. The most important finding is first.
+      parameters:
+        - $ref: "#/components/parameters/org"
+        - $ref: "#/components/parameters/team"
+        - $ref: "#/components/parameters/service"
+      responses:
+        "200":
+          description: The answer.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Findings"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/where:
+    get:
+      operationId: where
+      description: >-
+        Is it live? Finds the changes of an issue, a pull request or a commit, the services that run them,
+        and where they waited. Titles are untrusted text from the providers.
+      parameters:
+        - $ref: "#/components/parameters/q"
+        - $ref: "#/components/parameters/org"
+        - $ref: "#/components/parameters/tz"
+      responses:
+        "200":
+          description: The answer.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Where"}}}
+        default: {$ref: "#/components/responses/Error"}
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+  responses:
+    Error:
+      description: >-
+        400 for an invalid or unknown parameter, 401 for a missing or wrong token, 403 for another host name or origin,
+        429 after ten wrong tokens, and 503 if ClickHouse does not answer.
+      content: {text/plain: {schema: {type: string}}}
+  parameters:
+    org:
+      name: org
+      in: query
+      description: The organisation. Optional if there is only one.
+      schema: {type: string}
+    team:
+      name: team
+      in: query
+      description: Only this team.
+      schema: {type: string}
+    service:
+      name: service
+      in: query
+      description: Only this service.
+      schema: {type: string}
+    repo:
+      name: repo
+      in: query
+      description: Only this repository, such as acme/shop.
+      schema: {type: string}
+    from:
+      name: from
+      in: query
+      description: The first day, such as 2026-03-02, or how long ago, such as 7d. By default, the Monday at least 90 days before the end.
+      schema: {type: string}
+    to:
+      name: to
+      in: query
+      description: The day after the last one, or how long ago. By default, now.
+      schema: {type: string}
+    tz:
+      name: tz
+      in: query
+      description: The time zone, such as Europe/Berlin. By default, UTC.
+      schema: {type: string}
+    q:
+      name: q
+      in: query
+      required: true
+      description: An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, or words of a title.
+      schema: {type: string}
+  schemas:
+    Dora:
+      type: object
+      required: [org, warnings, from, to, previous_from, metrics]
+      properties:
+        org: {type: string}
+        warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
+        from: {type: string, format: date-time}
+        to: {type: string, format: date-time, description: "Exclusive."}
+        previous_from: {type: string, format: date-time, description: "The start of the previous period, which ends at from."}
+        metrics: {type: array, items: {$ref: "#/components/schemas/Metric"}}
+    Metric:
+      type: object
+      required: [metric, unit, value, previous_value, based_on, verdict, band]
+      properties:
+        metric: {type: string, description: "deployment-frequency, lead-time, change-failure-rate, recovery-time or rework-rate."}
+        unit: {type: string, description: "per week, seconds (a median) or share (0 to 1)."}
+        value: {type: [number, "null"], description: "Null if it is not known."}
+        previous_value: {type: [number, "null"]}
+        based_on: {type: string, description: "What was counted, or why there is no value."}
+        verdict: {type: string, description: "worse, better, stalled, no shift or too little data. Empty if it was not tested."}
+        band: {type: string, description: "elite, high, medium or low, by DORA 2023. Empty if no band applies."}
+    Findings:
+      type: object
+      required: [org, warnings, computed_at, tested_series, series_with_too_little_data, findings]
+      properties:
+        org: {type: string}
+        warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
+        computed_at: {type: [string, "null"], format: date-time, description: "Null before the first computation."}
+        tested_series: {type: integer}
+        series_with_too_little_data: {type: integer}
+        findings: {type: array, items: {$ref: "#/components/schemas/Finding"}, description: "Rows of the view v_findings."}
+    Finding:
+      type: object
+      required: [position, kind, subject_kind, subject, services, teams, repo_id, metric, is_worse, since, unit, previous_value, value, p_value, stage, text, detail, weeks, weekly_values]
+      properties:
+        position: {type: integer}
+        kind: {type: string, description: "shift, stall, flaky job or starved job."}
+        subject_kind: {type: string, description: "organisation, service, team or repository."}
+        subject: {type: string}
+        services: {type: array, items: {type: string}}
+        teams: {type: array, items: {type: string}}
+        repo_id: {type: integer}
+        metric: {type: string}
+        is_worse: {type: boolean}
+        since: {type: string, format: date-time}
+        unit: {type: string, description: "seconds, share (0 to 1) or count (in a week)."}
+        previous_value: {type: [number, "null"]}
+        value: {type: number}
+        p_value: {type: [number, "null"]}
+        stage: {type: string}
+        text: {type: string}
+        detail: {type: string}
+        weeks: {type: array, items: {type: string}, description: "The Monday of each week."}
+        weekly_values: {type: array, items: {type: [number, "null"]}}
+    Where:
+      type: object
+      required: [org, warnings, query, truncated, message, issues, changes, deployments, incidents]
+      properties:
+        org: {type: string}
+        warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
+        query: {type: string}
+        truncated: {type: boolean, description: "Whether a list has more than its 50 newest matches."}
+        message: {type: [string, "null"], description: "Why no change was found."}
+        issues: {type: array, items: {$ref: "#/components/schemas/Issue"}}
+        changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
+        deployments: {type: array, items: {$ref: "#/components/schemas/Deployment"}}
+        incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}}
+    Change:
+      type: object
+      required: [key, name, title, url, issue_keys, state, since, summary, guess, probably_live, live, pending_services, reverted_by, longest_wait]
+      properties:
+        key: {type: string}
+        name: {type: string}
+        title: {type: string}
+        url: {type: string}
+        issue_keys: {type: array, items: {type: string}}
+        state: {type: string, description: "draft, waiting for review, in review, approved, closed, merged, partly live, live, rolled back or reverted."}
+        since: {type: [string, "null"], format: date-time}
+        summary: {type: string}
+        guess: {type: [string, "null"], description: "Why its deployment is a guess. Null if it is certain."}
+        probably_live: {type: boolean, description: "Whether the state live rests on that guess."}
+        live: {type: array, items: {$ref: "#/components/schemas/Live"}}
+        pending_services: {type: array, items: {type: string}}
+        reverted_by: {type: [string, "null"]}
+        longest_wait: {$ref: "#/components/schemas/Wait"}
+    Live:
+      type: object
+      required: [service, since, deployment_key]
+      properties:
+        service: {type: string}
+        since: {type: string, format: date-time}
+        deployment_key: {type: string}
+    Wait:
+      type: [object, "null"]
+      required: [part, label, seconds, working_time, ongoing]
+      properties:
+        part: {type: string, description: "coding, pickup, review or deploy."}
+        label: {type: string}
+        seconds: {type: integer, description: "In calendar time."}
+        working_time: {type: string}
+        ongoing: {type: boolean}
+    Issue:
+      type: object
+      required: [key, title, status, url, created_at]
+      properties:
+        key: {type: string}
+        title: {type: string}
+        status: {type: string}
+        url: {type: string}
+        created_at: {type: string, format: date-time}
+    Deployment:
+      type: object
+      required: [key, service, environment, sha, state, at, failed, url]
+      properties:
+        key: {type: string}
+        service: {type: string}
+        environment: {type: string}
+        sha: {type: [string, "null"]}
+        state: {type: [string, "null"]}
+        at: {type: string, format: date-time}
+        failed: {type: boolean}
+        url: {type: string}
+    Incident:
+      type: object
+      required: [key, name, title, service, opened_at, resolved_at, url]
+      properties:
+        key: {type: string}
+        name: {type: string}
+        title: {type: string}
+        service: {type: [string, "null"]}
+        opened_at: {type: string, format: date-time}
+        resolved_at: {type: [string, "null"], format: date-time}
+        url: {type: string}
