@@ -38,7 +38,7 @@ function addJob() {
 }
 
 function addNpm(name, version, license, dependent, details = {}) {
-  const purl = `pkg:npm/${name}@${version}`;
+  const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
   const licenses = [{ license: { id: license } }];
   bom.components.push({ type: 'library', 'bom-ref': purl, name, version, licenses, purl, ...details });
   bom.dependencies.push({ ref: purl, dependsOn: [] });
@@ -61,6 +61,16 @@ function addECharts() {
   }
 }
 
+// The first start downloads the engine, with the version and the checksum that NpmPackage pins.
+function addEngine() {
+  const source = new URL('../servers/src/main/java/dev/hookline/standalone/servers/npm/NpmPackage.java', import.meta.url);
+  const [, name, version, checksum] = readFileSync(source, 'utf8').match(/"(@chdb\/.+)",\s+"(.+)",\s+"sha512-(.+)"/);
+  addNpm(name, version, 'Apache-2.0', bom.metadata.component['bom-ref'], {
+    description: 'The ClickHouse engine (chDB). It is not in the archive: the first start downloads it.',
+    hashes: [{ alg: 'SHA-512', content: Buffer.from(checksum, 'base64').toString('hex') }],
+  });
+}
+
 function licenseLine({ group, name, version, licenses = [] }) {
   const names = licenses.map((one) => one.expression ?? one.license.id ?? one.license.name);
   return `${group ? `${group}:` : ''}${name} ${version}: ${names.join('; ') || 'its pom names no license'}\n`;
@@ -69,6 +79,7 @@ function licenseLine({ group, name, version, licenses = [] }) {
 addLibraries();
 addJob();
 addECharts();
+addEngine();
 ['kafka-jars', 'flink-jars'].forEach((name) => shipped.add(own(name)['bom-ref']));
 
 const root = bom.metadata.component['bom-ref'];
