@@ -33,6 +33,8 @@ tests:
       - {series: 'hookline_outbox_failed{destination="team"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_oldest_pending_seconds{destination="webhook-events"}', values: 0+40x40}
       - {series: 'hookline_outbox_rule{rule="mine",state="waiting"}', values: _x25 1x15}
+      - {series: hookline_pipeline_disk_free_bytes, values: 11x20 9x20}
+      - {series: hookline_pipeline_disk_size_bytes, values: 100x40}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 20m
@@ -50,4 +52,5 @@ tests:
           - {labels: '{alertname="HooklineDataUnaudited"}', value: 3}
           - {labels: '{alertname="HooklineAuditFailed"}', value: 1}
           - {labels: '{alertname="HooklineBackupOld"}', value: 2}
+          - {labels: '{alertname="HooklineDiskNearlyFull"}', value: 1}
           - {labels: '{alertname="HooklineMessagesStuck"}', value: 3}

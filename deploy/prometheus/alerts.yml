@@ -86,6 +86,14 @@ groups:
           summary: The newest backup is older than two intervals, or there is none.
           runbook: Run 'hookline backup', which shows the error. See docs/operate/backup.md.
 
+      - alert: HooklineDiskNearlyFull
+        expr: hookline_pipeline_disk_free_bytes / hookline_pipeline_disk_size_bytes < 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Less than 10% of ClickHouse's disk is free.
+          runbook: Free space, or enlarge the disk. See docs/operate/monitoring.md#disk-space.
+
       - alert: HooklineMessagesStuck
         expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}
         for: 10m

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.status.Status;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,15 @@ class StatusCommandIT extends ImportingInstallation {
         .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");
     assertThat(json.get("facts_current_at").asText()).isEqualTo("2026-01-05T10:00:00Z");
     assertThat(json.get("problems").toString()).contains("The metrics of busy are");
+  }
+
+  @Test
+  void theMetricsHaveTheDiskOfClickHouse() {
+    Status status = Installation.load(home.resolve("installation.yaml"), Map.of()).status();
+    assertThat(status.metrics()).contains("hookline_pipeline_disk_free_bytes ");
+    assertThat(status.figures().get("disk_free_bytes"))
+        .isPositive()
+        .isLessThanOrEqualTo(status.figures().get("disk_size_bytes"));
   }
 
   private String status(String... arguments) {
