@@ -17,7 +17,7 @@ public final class StandalonePlugin implements CliPlugin {
 
   @Override
   public List<Class<?>> commands() {
-    return List.of(UpCommand.class, DownCommand.class, LogsCommand.class);
+    return List.of(UpCommand.class, DownCommand.class, LogsCommand.class, ServiceCommand.class);
   }
 
   @Override
