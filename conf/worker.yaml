@@ -25,8 +25,10 @@ backup:
   to: "${HOOKLINE_BACKUP_TO:-}"
   accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
-  # such as 1d; without it the worker makes no backups
+  # such as 1d; without it the worker makes no backups. `hookline up` sets the variable to 1d by default.
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
+  # how many chains stay in a folder on this machine; 0 keeps all
+  keep: "${HOOKLINE_BACKUP_KEEP:-4}"
 # What `hookline connect` has stored (docs/connect/providers.md). The worker imports and reconciles each GitHub in it.
 connections: "${HOOKLINE_CONNECTIONS:-}"
 imports:

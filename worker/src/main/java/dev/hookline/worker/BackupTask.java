@@ -51,6 +51,9 @@ final class BackupTask implements PeriodicTask {
             backup -> {
               LOG.info("created the backup {} in {}", backup.name(), backups.location());
               newest = Optional.of(backup.time());
+              backups
+                  .removeOldChains(backup)
+                  .forEach(chain -> LOG.info("removed the old chain {}", chain));
             });
   }
 

@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param secretAccessKey for S3
  * @param interval between two backups of the worker; without it, the worker makes none
  * @param fullInterval the age of the newest full backup at which the next backup is a full one
+ * @param keep how many chains the worker keeps in a folder on its own machine; 0 keeps all
  */
 public record BackupConfig(
     @Setting(example = "https://my-bucket.s3.eu-west-1.amazonaws.com/hookline") Optional<String> to,
     Optional<Secret> accessKeyId,
     Optional<Secret> secretAccessKey,
     @Setting(min = "1min", max = "7d", example = "24h") Optional<Duration> interval,
-    @Setting(value = "7d", min = "1min", max = "90d") Duration fullInterval) {
+    @Setting(value = "7d", min = "1min", max = "90d") Duration fullInterval,
+    @Setting(value = "4", min = "0", max = "1000") int keep) {
 
   /** Matches a folder or a URL without quotes, globs and credentials. */
   private static final String LOCATION = "(/|https?://(?!.*@))[^'\\\\*?{}\\p{Cntrl}]+";

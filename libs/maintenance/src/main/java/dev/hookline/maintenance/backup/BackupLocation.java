@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The folder or bucket with the backups. Only ClickHouse reads and writes it. Paths and credentials
- * are literals: BACKUP and RESTORE are DDL, and a query parameter would put a secret into a URL.
+ * The folder or bucket with the backups. ClickHouse reads and writes it. Paths and credentials are
+ * literals: BACKUP and RESTORE are DDL, and a query parameter would put a secret into a URL.
  */
 final class BackupLocation {
 

@@ -8,13 +8,16 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.objects.Literals;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,6 +42,7 @@ public final class Backups {
   private final ClickHouseClient writer;
   private final BackupLocation location;
   private final Duration fullInterval;
+  private final int keep;
 
   /**
    * Creates an instance. It does not contact ClickHouse.
@@ -50,6 +54,7 @@ public final class Backups {
     this.writer = writer;
     this.location = new BackupLocation(writer, config);
     this.fullInterval = config.fullInterval();
+    this.keep = config.keep();
   }
 
   /** Returns the folder or the URL. */
@@ -120,6 +125,43 @@ public final class Backups {
       return Optional.empty();
     }
     return Optional.of(create(id.get(), newest));
+  }
+
+  /**
+   * Removes the chains before the newest {@code keep} complete chains, and returns their names.
+   * Does nothing unless the backups are in a folder on this machine.
+   *
+   * <p>A chain with a backup that the database lacks may be the only copy of lost data. Such a
+   * chain is neither counted nor removed.
+   *
+   * @param created the backup that was just made, which has the rows of all removed chains
+   */
+  public List<String> removeOldChains(Backup created) {
+    ChainFolder folder = new ChainFolder(Path.of(location()));
+    if (keep == 0 || !folder.contains(created)) {
+      return List.of();
+    }
+    List<Backup> complete = list();
+    List<String> inDatabase =
+        writer.text("SELECT name FROM started_backups", "TSV").lines().toList();
+    NavigableSet<String> removable = new TreeSet<>(inDatabase);
+    for (Backup backup : complete) {
+      if (!inDatabase.contains(backup.name())) {
+        removable.remove(backup.base());
+      }
+    }
+    List<String> chains =
+        complete.stream()
+            .filter(Backup::isFull)
+            .map(Backup::name)
+            .filter(removable::contains)
+            .toList();
+    if (chains.size() < keep) {
+      return List.of();
+    }
+    String oldestKept = chains.get(chains.size() - keep);
+    removable.remove(created.base()); // it is not the newest chain if the clock was set back
+    return folder.remove(removable.headSet(oldestKept));
   }
 
   private Backup create(String id, Optional<Backup> newest) {

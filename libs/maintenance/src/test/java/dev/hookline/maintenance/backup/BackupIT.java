@@ -196,6 +196,40 @@ class BackupIT {
   }
 
   @Test
+  void keepsTheNewestChainsAndFinishesAnInterruptedRemoval() throws IOException {
+    Backup halfRemoved = backups.create(true);
+    Backup old = backups.create(true);
+    Backup kept = backups.create(true);
+    Backup dead = backups.create(true);
+    Backup newest = backups.create(true);
+    Files.delete(folder.resolve(halfRemoved.path()).resolve(".backup"));
+    Files.writeString(folder.resolve(dead.path()).resolve(".lock"), "a UUID");
+
+    assertThat(keeping(0).removeOldChains(newest)).isEmpty();
+    assertThat(keeping(2).removeOldChains(newest)).containsExactly(halfRemoved.name(), old.name());
+
+    assertThat(folder.toFile().list())
+        .containsExactlyInAnyOrder(kept.name(), dead.name(), newest.name());
+    assertThat(backups.list()).containsExactly(kept, newest);
+    assertThat(keeping(2).removeOldChains(newest)).isEmpty();
+  }
+
+  @Test
+  void keepsAChainUntilTheDatabaseHasAllOfItsBackups() {
+    Backup full = backups.create(true);
+    Backup incremental = backups.create(false);
+    run("TRUNCATE TABLE started_backups"); // as in a new database
+
+    Backup afterLoss = backups.create(true);
+    assertThat(keeping(1).removeOldChains(afterLoss)).isEmpty();
+    backups.restore(full, step -> {});
+    Backup newest = backups.create(true);
+    keeping(1).removeOldChains(newest);
+
+    assertThat(backups.list()).containsExactly(full, incremental, newest);
+  }
+
+  @Test
   void anErrorThatQuotesTheStatementHasNoCredentials() {
     Map<String, String> s3 =
         Map.of(
@@ -210,6 +244,10 @@ class BackupIT {
 
   private static Backups backups(Map<String, String> settings) {
     return new Backups(writer, Settings.of(BackupConfig.class, settings));
+  }
+
+  private Backups keeping(int chains) {
+    return backups(Map.of("to", folder.toString(), "keep", Integer.toString(chains)));
   }
 
   private long bytes(Backup backup) throws IOException {

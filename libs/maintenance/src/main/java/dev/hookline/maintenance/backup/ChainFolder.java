@@ -1,0 +1,49 @@
+package dev.hookline.maintenance.backup;
+
+import dev.hookline.clients.HooklineException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A folder of backups, as this machine sees it. ClickHouse has no statement that deletes a backup.
+ */
+record ChainFolder(Path root) {
+
+  boolean contains(Backup backup) {
+    return Files.exists(index(backup));
+  }
+
+  /** Removes the chains of these names, complete or not, and returns the names that existed. */
+  List<String> remove(Set<String> chains) {
+    List<String> existing =
+        chains.stream()
+            .filter(
+                chain -> chain.matches(Backup.NAME_PATTERN) && Files.exists(root.resolve(chain)))
+            .toList();
+    existing.forEach(this::removeChain);
+    return existing;
+  }
+
+  private void removeChain(String chain) {
+    try (Stream<Path> tree = Files.walk(root.resolve(chain))) {
+      // The index goes first, so that a half-removed chain is never listed as complete.
+      Files.deleteIfExists(index(new Backup(chain, chain)));
+      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw HooklineException.error(
+          "cannot remove the old backups in " + root.resolve(chain) + ": " + e, e);
+    }
+  }
+
+  private Path index(Backup backup) {
+    return root.resolve(backup.path()).resolve(".backup");
+  }
+}
