@@ -42,6 +42,7 @@ final class RunningStack implements AutoCloseable {
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("HOOKLINE_HOME", directory.toString());
     environment.put("HOOKLINE_JVM_OPTIONS", QUICK_START);
+    environment.put("HOOKLINE_BACKUP_INTERVAL", "");
     List<String> command = new ArrayList<>(List.of(Jvm.JAVA.toString(), "-Xmx256m", QUICK_START));
     command.add("-Dhookline.root=" + directory);
     command.add("-Dhookline.dist=" + System.getProperty("hookline.dist"));

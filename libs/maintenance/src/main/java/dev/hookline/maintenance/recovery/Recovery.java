@@ -116,6 +116,7 @@ public final class Recovery {
     AuditReport audit = audit();
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
+    job.recoveryFinished();
     return new RecoveryResult(duplicates, missing, rebuild, audit);
   }
 

@@ -7,11 +7,13 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
 import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
@@ -92,6 +94,7 @@ public final class UpCommand implements Callable<Integer> {
                       HooklineException.error("the stack has just ended: run 'hookline up' again"));
       return report(terminal, DetachedSupervisor.await(home, supervisor, terminal));
     }
+    context = context.withDefault("HOOKLINE_BACKUP_INTERVAL", "1d");
     if (detach) {
       return report(terminal, DetachedSupervisor.start(context, gatewayConfig, terminal));
     }
@@ -138,7 +141,8 @@ public final class UpCommand implements Callable<Integer> {
         Installation.load(new Home(context.home()).installationFile(), context.environment());
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
-    result.put("message", state.message());
+    String problem = remainingProblem(state, installation);
+    result.put("message", problem);
     result.put("supervisor", state.supervisor().pid());
     ObjectNode endpoints = result.putObject("endpoints");
     installation
@@ -160,11 +164,38 @@ public final class UpCommand implements Callable<Integer> {
           "  redis      not installed: the gateway keeps its idempotency keys in memory");
     }
     terminal.print("read ClickHouse by " + CliContext.COMMAND + " query 'SHOW TABLES'");
-    if (!state.message().isEmpty()) {
-      terminal.log(state.message());
+    installation
+        .backup()
+        .to()
+        .filter(this::isOnDataDisk)
+        .ifPresent(
+            folder ->
+                terminal.print(
+                    "backups in %s are lost with the data's disk: set HOOKLINE_BACKUP_TO to another disk or to S3"
+                        .formatted(folder)));
+    if (!problem.isEmpty()) {
+      terminal.log(problem);
     }
     terminal.result(result);
-    return state.message().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+    return problem.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  /** Returns the problem that the supervisor found at its start; empty if it is solved by now. */
+  private String remainingProblem(StackState state, Installation installation) {
+    if (state.message().startsWith(StackState.JOB_FAILURE)) {
+      FlinkResult<?> job = installation.connections().flink().runningJob();
+      return job.value().isPresent() ? "" : StackState.JOB_FAILURE + job.reason();
+    }
+    return new LocalJob(new Home(context.home())).isRecovered() ? "" : state.message();
+  }
+
+  private boolean isOnDataDisk(String location) {
+    try {
+      return Files.getAttribute(Path.of(location), "unix:dev")
+          .equals(Files.getAttribute(context.home(), "unix:dev"));
+    } catch (IOException e) {
+      return false; // not a folder on this machine
+    }
   }
 
   /** Only a terminal gets the address with the password: other output may end in a log. */

@@ -59,11 +59,13 @@ public final class DetachedSupervisor {
             "--config",
             settings.gatewayConfig().toString());
     try (DirectoryLock startLock = lockLog(home)) {
+      // Only a file in append mode can be rotated.
+      Files.writeString(home.supervisorLog(), "");
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .redirectInput(new File("/dev/null"))
               .redirectErrorStream(true)
-              .redirectOutput(home.supervisorLog().toFile());
+              .redirectOutput(ProcessBuilder.Redirect.appendTo(home.supervisorLog().toFile()));
       builder.environment().putAll(context.environment());
       builder.environment().put("HOOKLINE_HOME", home.directory().toString());
       return await(home, builder.start().toHandle(), terminal);

@@ -58,6 +58,20 @@ public record LocalJob(Home home) implements JobControl {
     release();
   }
 
+  @Override
+  public void recoveryFinished() {
+    try {
+      Files.writeString(recoveredMarker(), "'hookline recover' has finished\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + recoveredMarker(), e);
+    }
+  }
+
+  /** Whether a recovery has finished since the supervisor started. */
+  public boolean isRecovered() {
+    return Files.exists(recoveredMarker());
+  }
+
   /** Whether a job was ever started here, and its state was not removed. */
   boolean hasState() {
     return Files.exists(checkpoints());
@@ -68,9 +82,13 @@ public record LocalJob(Home home) implements JobControl {
     return isFlink(process) && Files.exists(marker());
   }
 
-  /** Lets the supervisor start the job, and returns whether a recovery had stopped it. */
+  /**
+   * Lets the supervisor start the job, and returns whether a recovery had stopped it. Forgets any
+   * finished recovery.
+   */
   boolean release() {
     try {
+      Files.deleteIfExists(recoveredMarker());
       return Files.deleteIfExists(marker());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot remove " + marker(), e);
@@ -90,6 +108,10 @@ public record LocalJob(Home home) implements JobControl {
 
   private Path marker() {
     return home.directory().resolve("job-stopped");
+  }
+
+  private Path recoveredMarker() {
+    return home.directory().resolve("recovered");
   }
 
   private Path checkpoints() {

@@ -23,6 +23,9 @@ public record StackState(
     String dist,
     String gatewayConfig,
     List<LocalProcess> processes) {
+  /** Starts the message of a stack that became ready without a running job. */
+  public static final String JOB_FAILURE = "the job does not run: ";
+
   public enum Phase {
     STARTING,
     READY,

@@ -53,6 +53,7 @@ public final class Supervisor implements AutoCloseable {
   private final Thread exitHook = new Thread(this::closeAtExit, "stop-stack");
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean closing = new AtomicBoolean();
+  private final LogRotation logRotation;
   private StackState state;
   private @Nullable Watchdog watchdog;
   private volatile Optional<String> jobFailure = Optional.empty();
@@ -73,6 +74,7 @@ public final class Supervisor implements AutoCloseable {
             context.dist().toString(),
             settings.gatewayConfig().toString(),
             List.of());
+    this.logRotation = new LogRotation(home.logs());
   }
 
   /**
@@ -167,11 +169,11 @@ public final class Supervisor implements AutoCloseable {
     jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::jobProblem);
     boolean databaseLost = hadState && stack.createdDatabase();
     String advice = advice(databaseLost, interrupted);
-    // The recovery for a lost database also restarts a failing job.
+    // A recovery also restarts a failing job.
     String message =
-        databaseLost
-            ? advice
-            : jobFailure.map(text -> "the job does not run: " + text).orElse(advice);
+        advice.isEmpty()
+            ? jobFailure.map(text -> StackState.JOB_FAILURE + text).orElse("")
+            : advice;
     update(current -> current.with(Phase.READY, message));
   }
 
@@ -272,6 +274,7 @@ public final class Supervisor implements AutoCloseable {
       }
       cause.addSuppressed(e);
     } finally {
+      logRotation.close();
       update(current -> current.with(end, message).with(List.of()));
       close(lock);
       closed.countDown();

@@ -10,6 +10,8 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
@@ -31,16 +33,20 @@ class UpCommandTest {
     Path database = EmbeddedClickHouse.databaseFile(new DataDirectory(home));
     Files.createDirectories(database.getParent());
     Files.createFile(database);
+    Files.copy(Installations.FILE, home.resolve("installation.yaml"));
+    writeState("");
+  }
+
+  private void writeState(String message) throws Exception {
     StackState state =
         new StackState(
             Phase.READY,
-            "",
+            message,
             ProcessRef.self(),
             "/opt/former",
             home.resolve("gateway.yaml").toString(),
             List.of(new LocalProcess("clickhouse", "up", 1)));
     Files.write(home.resolve("state.json"), new ObjectMapper().writeValueAsBytes(state));
-    Files.copy(Installations.FILE, home.resolve("installation.yaml"));
   }
 
   @Test
@@ -69,6 +75,31 @@ class UpCommandTest {
   }
 
   @Test
+  void theAdviceToRecoverEndsWhenARecoveryHasFinished() throws Exception {
+    writeState("ClickHouse was empty");
+    LocalJob job = new LocalJob(new Home(home));
+    job.recoveryFinished(); // an earlier recovery
+    job.startWithoutState();
+    assertThat(CommandRun.of(home, "up").exitCode()).isEqualTo(1);
+
+    job.recoveryFinished();
+
+    CommandRun run = CommandRun.of(home, "up");
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.err()).doesNotContain("was empty");
+  }
+
+  @Test
+  void aJobThatFailedAtTheStartIsCheckedAgain() throws Exception {
+    writeState(StackState.JOB_FAILURE + "an old timeout");
+    Map<String, String> environment =
+        Map.of("HOOKLINE_FLINK", "http://127.0.0.1:1", "HOOKLINE_AUDITOR_PASSWORD", "unused");
+    assertThat(CommandRun.of(home, environment, "up").err())
+        .contains(StackState.JOB_FAILURE)
+        .doesNotContain("an old timeout");
+  }
+
+  @Test
   void aStackThatHasLostItsDataIsNotUp() throws Exception {
     FileTree.delete(home.resolve("clickhouse"));
     CommandRun run = CommandRun.of(home, "up");
@@ -89,5 +120,16 @@ class UpCommandTest {
   void aComponentThatIsUnknownOrNotRunningIsRejected() {
     assertThat(CommandRun.of(home, "up", "--with=outbox").err()).contains("without the outbox");
     assertThat(CommandRun.of(home, "up", "--with=other").err()).contains("--with takes outbox;");
+  }
+
+  @Test
+  void warnsOnlyOfBackupsOnTheDiskOfTheData() {
+    assertThat(CommandRun.of(home, Map.of("HOOKLINE_BACKUP_TO", home.toString()), "up").out())
+        .contains("lost with the data's disk");
+    for (String elsewhere : List.of("/proc", "https://bucket.example/backups")) {
+      assertThat(CommandRun.of(home, Map.of("HOOKLINE_BACKUP_TO", elsewhere), "up").out())
+          .contains("hookline query")
+          .doesNotContain("lost with");
+    }
   }
 }

@@ -20,7 +20,8 @@ final class LogExcerpt {
    */
   static String of(Path log, long from) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-      long start = Math.max(Math.min(from, file.length()), file.length() - MAX_BYTES);
+      boolean rotated = from > file.length();
+      long start = Math.max(rotated ? 0 : from, file.length() - MAX_BYTES);
       byte[] bytes = new byte[(int) (file.length() - start)];
       file.seek(start);
       file.readFully(bytes);

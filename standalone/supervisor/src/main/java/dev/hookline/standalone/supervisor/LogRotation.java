@@ -1,0 +1,74 @@
+package dev.hookline.standalone.supervisor;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Limits the files that the processes of a stack append their output to. A process keeps its file
+ * open, so the file is copied and then truncated. A line written between the two steps is lost.
+ */
+final class LogRotation implements AutoCloseable {
+  /**
+   * Above the 20 MB at which Kafka and Flink rotate their own logs, so that these are left alone.
+   */
+  static final long MAX_BYTES = 25L << 20;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LogRotation.class);
+  private static final int COPIES = 3;
+  private static final long INTERVAL_SECONDS = 10;
+
+  private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+
+  /** Checks the directory periodically, until {@link #close}. */
+  LogRotation(Path directory) {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> rotateLargeFiles(directory),
+            INTERVAL_SECONDS,
+            INTERVAL_SECONDS,
+            TimeUnit.SECONDS);
+  }
+
+  /** Never throws, because that would end the periodic check. */
+  static void rotateLargeFiles(Path directory) {
+    try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.{log,out}")) {
+      for (Path log : logs) {
+        if (Files.size(log) > MAX_BYTES) {
+          rotate(log);
+        }
+      }
+    } catch (NoSuchFileException e) {
+      // No process has started yet, or a process is rotating its own log.
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("cannot rotate the logs in {}: {}", directory, e.toString());
+    }
+  }
+
+  private static void rotate(Path log) throws IOException {
+    for (int number = COPIES - 1; number > 0; number--) {
+      if (Files.exists(copy(log, number))) {
+        Files.move(copy(log, number), copy(log, number + 1), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    Files.copy(log, copy(log, 1));
+    Files.writeString(log, "");
+  }
+
+  private static Path copy(Path log, int number) {
+    return log.resolveSibling(log.getFileName() + "." + number);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdown();
+  }
+}
