@@ -87,6 +87,7 @@ class WorkerIT {
             .until(() -> tables.lines("SELECT title FROM v_issues"), List.of("new")::equals);
         assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
             .contains("hookline_worker_failed_scopes 0");
+        tables.lines("INSERT INTO normalized_events (org, event_id) VALUES ('acme', '1')");
         await()
             .atMost(TIMEOUT)
             .until(

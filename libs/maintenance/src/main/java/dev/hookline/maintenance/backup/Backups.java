@@ -124,6 +124,11 @@ public final class Backups {
     if (newest.isPresent() && now().isBefore(newest.get().time().plus(interval))) {
       return Optional.empty();
     }
+    // On a new machine, a backup of no events would hide the backups that are copied there later.
+    if (newest.isEmpty()
+        && writer.strings(Sql.of("SELECT org FROM normalized_events LIMIT 1")).isEmpty()) {
+      return Optional.empty();
+    }
     return Optional.of(create(id.get(), newest));
   }
 

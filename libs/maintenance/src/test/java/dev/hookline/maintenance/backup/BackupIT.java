@@ -185,6 +185,15 @@ class BackupIT {
   }
 
   @Test
+  void theFirstScheduledBackupWaitsForAnEvent() {
+    assertThat(backups.createIfDue(DAY)).isEmpty();
+
+    insertEvents(0, 1);
+
+    assertThat(backups.createIfDue(DAY)).isPresent();
+  }
+
+  @Test
   void startsANewChainOnceTheFullBackupIsOld() throws IOException {
     Backup made = backups.create(false);
     String old = Backup.nameAt(made.time().minus(Duration.ofDays(7)));
