@@ -15,18 +15,13 @@ import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
 import io.modelcontextprotocol.server.McpSyncServer;
-import io.modelcontextprotocol.server.transport.StdioServerTransportProvider;
 import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,9 +50,9 @@ public final class McpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     McpJsonMapper mapper = new JacksonMcpJsonMapper(new ObjectMapper());
-    CountDownLatch ended = new CountDownLatch(1);
+    McpStdio stdio = new McpStdio(mapper, context.out());
     McpSyncServer server =
-        McpServer.sync(new StdioServerTransportProvider(mapper, stdin(ended), context.out()))
+        McpServer.sync(stdio)
             .serverInfo("hookline", command.root().version()[0].replace("hookline ", ""))
             // One call at a time: an agent cannot flood ClickHouse.
             .immediateExecution(true)
@@ -66,23 +61,9 @@ public final class McpCommand implements Callable<Integer> {
                     .map(operation -> tool(operation, mapper))
                     .toList())
             .build();
-    ended.await();
+    stdio.awaitClosed();
     server.closeGracefully();
     return ExitCode.OK;
-  }
-
-  /** A client stops the server by closing stdin, which the SDK does not report. */
-  private static InputStream stdin(CountDownLatch ended) {
-    return new FilterInputStream(System.in) {
-      @Override
-      public int read(byte[] buffer, int offset, int length) throws IOException {
-        int count = super.read(buffer, offset, length);
-        if (count < 0) {
-          ended.countDown();
-        }
-        return count;
-      }
-    };
   }
 
   private SyncToolSpecification tool(ReadOperation operation, McpJsonMapper mapper) {

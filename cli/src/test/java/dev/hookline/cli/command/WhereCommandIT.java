@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -124,6 +125,25 @@ class WhereCommandIT {
       CallToolResult live =
           client.callTool(new CallToolRequest("where", Map.of("org", "umbrella", "q", "shop#1")));
       assertThat(live.content().toString()).contains("\"state\":\"live\"");
+    }
+  }
+
+  @Test
+  void theMcpServerExitsWhenItStopsReading() throws Exception {
+    Process server =
+        new ProcessBuilder(
+                Jvm.JAVA.toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                HooklineMain.class.getName(),
+                "mcp")
+            .start();
+    try {
+      server.outputWriter(UTF_8).append("not JSON\n").flush();
+      assertThat(server.waitFor(3, TimeUnit.MINUTES)).isTrue();
+      assertThat(server.getInputStream()).isEmpty();
+    } finally {
+      server.destroyForcibly();
     }
   }
 

@@ -78,8 +78,8 @@ record AlertsChecks(Path home, AlertsDemo demo) {
             });
     if (Browser.isInstalled()) {
       try (Browser browser = new Browser()) {
-        browser.open(
-            "http://hookline:%s@%s/?page=system".formatted(password, console.getAuthority()));
+        browser.open("http://hookline:%s@%s/sign-in".formatted(password, console.getAuthority()));
+        browser.open(console + "/?page=system");
         browser.awaitText("#alerts", TEXT);
         browser.awaitText("#alerts", "confirmed: HTTP 200");
         assertThat(browser.takeErrors()).isEmpty();
