@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
+import dev.hookline.secrets.OrganisationConfig;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectedSecretsTest {
   @TempDir private Path directory;
@@ -31,6 +35,39 @@ class ConnectedSecretsTest {
     assertThat(secrets("mine", "github")).containsExactly(new Secret("a${b}"));
     assertThat(secrets("acme", "github")).containsExactly(new Secret("a${b}"), replacement);
     assertThat(secrets("acme", "jira")).containsExactly(replacement);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          [new], previous: {value: old, until: "%s"}      | new
+          [new, old], previous: {value: old, until: "%s"} | new
+          [old]                                           | new, {value: old, until: "%s"}
+          """)
+  void aSecretExpiresWhicheverFileSaysSo(String connected, String configured) throws IOException {
+    Instant until = Instant.parse("2027-01-31T18:00:00Z");
+    Files.writeString(
+        directory.resolve("acme.github.yaml"),
+        "webhook: {secrets: %s}".formatted(connected.formatted(until)));
+    Path file =
+        Files.writeString(
+            directory.resolve("gateway.yaml"),
+            """
+            kafka: {bootstrapServers: "127.0.0.1:1"}
+            organisations: {acme: {secrets: {github: [%s]}}}
+            """
+                .formatted(configured.formatted(until)));
+
+    OrganisationConfig acme =
+        GatewayMain.load(file, Map.of(ConnectionStore.VARIABLE, directory.toString()))
+            .organisations()
+            .get("acme");
+
+    assertThat(acme.secrets("github", until.minusSeconds(1)))
+        .containsExactlyInAnyOrder(new Secret("new"), new Secret("old"));
+    assertThat(acme.secrets("github", until)).containsExactly(new Secret("new"));
   }
 
   private List<Secret> secrets(String org, String source) {

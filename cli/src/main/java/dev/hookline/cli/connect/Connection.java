@@ -99,10 +99,16 @@ record Connection(
     return store.webhook(other).flatMap(ConnectionStore.Webhook::url);
   }
 
-  /** Stores the connection, with its further sections. */
+  /** Stores the connection, with its further sections. A previous secret keeps its expiry. */
   void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
     List<String> values = secrets.stream().map(Secret::reveal).toList();
-    store.write(key, sections.set("webhook", object("secrets", values, "url", url.orElse(null))));
+    ObjectNode webhook = object("secrets", values, "url", url.orElse(null));
+    store
+        .webhook(key)
+        .flatMap(ConnectionStore.Webhook::previous)
+        .map(old -> object("value", old.value().reveal(), "until", old.until().toString()))
+        .ifPresent(previous -> webhook.set("previous", previous));
+    store.write(key, sections.set("webhook", webhook));
   }
 
   /**

@@ -141,6 +141,19 @@ class ConnectCommandTest {
   }
 
   @Test
+  void aRunAfterARotationPrintsTheNewSecretAndKeepsTheExpiry() throws IOException {
+    ConnectionStore.Key key = new ConnectionStore.Key("acme", "jira");
+    connect("jira", "acme");
+    Files.writeString(
+        store().file(key, "yaml"),
+        "webhook: {secrets: [fresh], previous: {value: leaked, until: '2027-01-31T18:00:00Z'}}");
+    ConnectionStore.Webhook rotated = store().webhook(key).orElseThrow();
+
+    assertThat(connect("jira", "acme").out()).contains("Secret   fresh").doesNotContain("leaked");
+    assertThat(store().webhook(key)).hasValue(rotated);
+  }
+
+  @Test
   void giteaKeepsItsTokenAndSendsItToNoOtherServer() throws IOException {
     api.fault =
         request -> {

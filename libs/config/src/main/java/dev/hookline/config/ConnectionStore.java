@@ -43,8 +43,15 @@ public record ConnectionStore(Path directory) {
    *
    * @param secrets accepted by the gateway; the first one signs imports
    * @param url the gateway's public address; empty if it has none
+   * @param previous the secret that a rotation has replaced
    */
-  public record Webhook(@Setting(min = "1") List<Secret> secrets, Optional<String> url) {}
+  public record Webhook(
+      @Setting(min = "1") List<Secret> secrets,
+      Optional<String> url,
+      Optional<PreviousSecret> previous) {}
+
+  /** A secret that the gateway accepts only before {@code until}. */
+  public record PreviousSecret(Secret value, Instant until) {}
 
   /** Returns the store of a home directory such as {@code .hookline}. */
   public static ConnectionStore in(Path home) {

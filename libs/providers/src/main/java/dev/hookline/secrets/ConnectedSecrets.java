@@ -3,11 +3,14 @@ package dev.hookline.secrets;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Adds what {@code hookline connect} has stored to the organisations of the gateway's file. */
 public final class ConnectedSecrets {
@@ -36,17 +39,39 @@ public final class ConnectedSecrets {
       OrganisationConfig configured =
           connected.getOrDefault(key.org(), new OrganisationConfig(Map.of(), Optional.empty()));
       List<WebhookSecret> sourceSecrets = new ArrayList<>();
-      for (Secret secret : store.webhook(key).map(hook -> hook.secrets()).orElse(List.of())) {
-        sourceSecrets.add(new WebhookSecret(secret, Optional.of(nameOf(secret)), Optional.empty()));
-      }
-      configured.secrets().getOrDefault(key.source(), List.of()).stream()
-          .filter(secret -> !sourceSecrets.contains(secret))
-          .forEach(sourceSecrets::add);
+      store.webhook(key).map(ConnectedSecrets::secretsOf).ifPresent(sourceSecrets::addAll);
+      sourceSecrets.addAll(configured.secrets().getOrDefault(key.source(), List.of()));
       Map<String, List<WebhookSecret>> secrets = new HashMap<>(configured.secrets());
-      secrets.put(key.source(), sourceSecrets);
+      secrets.put(key.source(), withoutDuplicates(sourceSecrets));
       connected.put(key.org(), new OrganisationConfig(secrets, configured.rateLimit()));
     }
     return connected;
+  }
+
+  private static List<WebhookSecret> secretsOf(ConnectionStore.Webhook webhook) {
+    List<WebhookSecret> secrets = new ArrayList<>();
+    webhook.secrets().forEach(secret -> secrets.add(named(secret, Optional.empty())));
+    webhook.previous().ifPresent(old -> secrets.add(named(old.value(), Optional.of(old.until()))));
+    return secrets;
+  }
+
+  private static WebhookSecret named(Secret secret, Optional<Instant> until) {
+    return new WebhookSecret(secret, Optional.of(nameOf(secret)), until);
+  }
+
+  /** A secret that is listed twice keeps its first name and its earliest expiry. */
+  private static List<WebhookSecret> withoutDuplicates(List<WebhookSecret> secrets) {
+    Map<String, WebhookSecret> byValue = new LinkedHashMap<>();
+    for (WebhookSecret secret : secrets) {
+      byValue.merge(secret.value().reveal(), secret, ConnectedSecrets::merge);
+    }
+    return List.copyOf(byValue.values());
+  }
+
+  private static WebhookSecret merge(WebhookSecret first, WebhookSecret second) {
+    Optional<Instant> until =
+        Stream.concat(first.until().stream(), second.until().stream()).min(Instant::compareTo);
+    return new WebhookSecret(first.value(), first.name(), until);
   }
 
   /** A connected gateway may have a public address. The demo keeps working, with another secret. */
