@@ -177,7 +177,15 @@ class KubernetesIT {
     awaitJobManagerExit("Flink has forgotten its checkpoints");
     try (ChildProcess recover =
         namespace.start(
-            "recover", "exec", CLI, "--", "hookline", "recover", "--backup=latest", "--yes")) {
+            "recover",
+            "exec",
+            CLI,
+            "--",
+            "hookline",
+            "recover",
+            "--backup=latest",
+            "--yes",
+            "--flink-is-down")) {
       awaitOutput(recover, "Stop the job now");
       namespace.kubectl("scale", JOB_MANAGER, "--replicas=0");
       awaitOutput(recover, "Remove the job's checkpoints now");

@@ -3,6 +3,7 @@ package dev.hookline.cli.command;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.time.Duration;
 import java.util.Set;
@@ -12,11 +13,17 @@ import java.util.function.Consumer;
 /**
  * Asks the operator to stop and start the job, and waits until Flink shows it.
  *
+ * @param flinkIsDown whether the operator has confirmed that Flink is down, and not just
+ *     unreachable
  * @param timeout how long each of the two steps may take
  * @param print receives the instructions
  */
 record ManualJobControl(
-    FlinkClient flink, Duration timeout, Sleeper sleeper, Consumer<String> print)
+    FlinkClient flink,
+    boolean flinkIsDown,
+    Duration timeout,
+    Sleeper sleeper,
+    Consumer<String> print)
     implements JobControl {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -28,6 +35,7 @@ record ManualJobControl(
 
   @Override
   public void stop() throws InterruptedException {
+    requireKnownState();
     print.accept(
         "Stop the job now, and keep it stopped. docs/operate/backup.md#recover has the commands for Docker"
             + " and Kubernetes. This command continues a minute later.");
@@ -54,6 +62,17 @@ record ManualJobControl(
       throw HooklineException.error(
           "the job has restored a checkpoint, so it may skip missing events. Run 'hookline recover'"
               + " again, and remove the checkpoints before the start");
+    }
+  }
+
+  /** A stopped JobManager does not respond, but neither does a wrong address. */
+  private void requireKnownState() {
+    FlinkResult<FlinkClient.Job> job = flink.job();
+    if (job.value().isEmpty() && !flinkIsDown) {
+      throw HooklineException.error(
+          job.reason()
+              + ". The job may still be writing, so this run has changed no data. Check the address"
+              + " 'flink' of the installation. If the JobManager is stopped or cannot start, add --flink-is-down");
     }
   }
 

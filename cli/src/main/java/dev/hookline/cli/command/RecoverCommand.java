@@ -59,6 +59,12 @@ public final class RecoverCommand implements Callable<Integer> {
   private boolean yes;
 
   @Option(
+      names = "--flink-is-down",
+      description =
+          "Confirm that the JobManager is stopped or cannot start. The local stack does not need this.")
+  private boolean flinkIsDown;
+
+  @Option(
       names = "--wait",
       paramLabel = "SECONDS",
       description =
@@ -145,6 +151,7 @@ public final class RecoverCommand implements Callable<Integer> {
             () ->
                 new ManualJobControl(
                     new FlinkClient(installation.flink()),
+                    flinkIsDown,
                     Duration.ofSeconds(wait),
                     Sleeper.SYSTEM,
                     terminal::print));

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,9 @@ class ManualJobControlTest {
           }
         };
     URI url = URI.create("http://127.0.0.1:" + flink.getAddress().getPort());
-    job = new ManualJobControl(new FlinkClient(url), Duration.ofMinutes(1), skipping, printed::add);
+    job =
+        new ManualJobControl(
+            new FlinkClient(url), false, Duration.ofMinutes(1), skipping, printed::add);
   }
 
   @AfterEach
@@ -68,6 +71,32 @@ class ManualJobControlTest {
     assertThat(printed).singleElement().asString().startsWith("Stop the job now");
     state = "CANCELED";
     job.stop();
+  }
+
+  @Test
+  void anUnreachableFlinkIsStoppedOnlyIfTheOperatorSaysSo() throws InterruptedException {
+    flink.stop(0);
+
+    assertThatThrownBy(job::stop).hasMessageContainingAll("does not respond", "--flink-is-down");
+    assertThat(printed).isEmpty();
+    control(/* flinkIsDown= */ true, printed::add).stop();
+  }
+
+  @Test
+  void theOperatorCannotOverruleARunningJob() {
+    assertThatThrownBy(control(/* flinkIsDown= */ true, printed::add)::stop)
+        .hasMessageContaining("not stopped");
+  }
+
+  @Test
+  void aJobManagerThatEndsAfterTheInstructionIsStopped() throws InterruptedException {
+    control(/* flinkIsDown= */ false, instruction -> flink.stop(0)).stop();
+
+    assertThat(Duration.ofNanos(nanos)).isGreaterThanOrEqualTo(Duration.ofMinutes(1));
+  }
+
+  private ManualJobControl control(boolean flinkIsDown, Consumer<String> print) {
+    return new ManualJobControl(job.flink(), flinkIsDown, job.timeout(), job.sleeper(), print);
   }
 
   @Test
