@@ -139,18 +139,24 @@ public final class FlinkClient {
     return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && allTasksRunning);
   }
 
-  /** Returns the job if all its tasks run. Otherwise the reason has its state and last failure. */
+  /** Returns the job if all its tasks run. Otherwise the reason has its state and the cause. */
   public FlinkResult<Job> runningJob() {
     return attempt(
         () -> {
           Job job = newestJob();
           if (!job.allTasksRunning()) {
-            String cause =
-                latestFailure().value().map(failure -> ": " + failure.cause()).orElse("");
-            throw new IOException("the job is " + job.state() + cause);
+            throw new IOException("the job is " + job.state() + whyNotRunning(job));
           }
           return job;
         });
+  }
+
+  /** A job that was stopped still lists the failures from which it had recovered. */
+  private String whyNotRunning(Job job) {
+    return switch (job.state()) {
+      case "FINISHED", "CANCELLING", "CANCELED" -> ": it was stopped by a request to Flink";
+      default -> latestFailure().value().map(failure -> ": " + failure.cause()).orElse("");
+    };
   }
 
   /** Returns the counts and states of the job's checkpoints. */

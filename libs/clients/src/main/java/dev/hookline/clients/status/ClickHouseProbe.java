@@ -35,7 +35,11 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     } catch (ClickHouseException e) {
       boolean unreachable = e.getCause() instanceof IOException;
       Health.State state = unreachable ? Health.State.DOWN : Health.State.NOT_READY;
-      status.set(Component.CLICKHOUSE, new Health(state, e.getMessage()));
+      // The error code depends on the file: 107 for a column, 1001 for its marks.
+      status.clickHouseLostFiles =
+          e.isRejected() && e.getMessage().contains("No such file or directory");
+      String advice = status.clickHouseLostFiles ? Completeness.LOST_FILES + " " : "";
+      status.set(Component.CLICKHOUSE, new Health(state, advice + e.getMessage()));
     }
   }
 

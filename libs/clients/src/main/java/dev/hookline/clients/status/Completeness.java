@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record Completeness(String level, String title, String reason, @Nullable String until) {
 
+  static final String LOST_FILES =
+      "Files of its tables are missing. Restart ClickHouse: locally with 'hookline down' and"
+          + " 'hookline up --detach'. Then run 'hookline recover', with '--backup latest' if there is a backup.";
+
   /** Checkpoints are a second apart, and rows are written when one completes. */
   private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
@@ -57,6 +61,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
    * now. The facts of other organisations do not count.
    */
   public static Completeness of(Status status, String org) {
+    if (status.clickHouseLostFiles) {
+      return bad("ClickHouse has lost data", LOST_FILES);
+    }
     if (!status.isUp(CLICKHOUSE)) {
       return bad(
           "ClickHouse is down",

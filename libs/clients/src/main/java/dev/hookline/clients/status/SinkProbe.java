@@ -31,6 +31,11 @@ record SinkProbe(FlinkClient flink) {
   void readInto(Status status) {
     Optional<List<SubtaskMetric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
     metrics.ifPresent(values -> readSkipped(values, status));
+    if (status.clickHouseLostFiles) {
+      // Replaces the sink's error, which offers to skip the block.
+      status.set(Component.JOB, Health.notReady("ClickHouse must be recovered first"));
+      return;
+    }
     Health clickHouse = status.components().get(Component.CLICKHOUSE);
     if (clickHouse.state() == Health.State.DOWN) {
       return; // no block can be written, and the status already says why

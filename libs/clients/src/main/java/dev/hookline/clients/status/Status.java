@@ -22,6 +22,7 @@ public final class Status {
   final List<String> warnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
   Instant completeUntil = Instant.EPOCH;
+  boolean clickHouseLostFiles;
   String jobState = "unknown";
   JsonNode gatewaySettings = MissingNode.getInstance();
   JsonNode workerTasks = MissingNode.getInstance();

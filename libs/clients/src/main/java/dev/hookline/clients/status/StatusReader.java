@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that the
  *     console needs no credentials for Kafka
  * @param flink the JobManager's REST API
- * @param clickHouse the analyst's client
+ * @param clickHouse preferably the auditor's client, because the analyst's queries may wait in a
+ *     queue
  * @param worker empty if none runs
  */
 public record StatusReader(

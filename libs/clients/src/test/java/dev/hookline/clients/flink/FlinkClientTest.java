@@ -83,6 +83,19 @@ class FlinkClientTest {
   }
 
   @Test
+  void anOldFailureIsNotWhyAJobWasStopped() {
+    server.stub(
+        "/jobs/j1/exceptions",
+        "{\"exceptionHistory\":{\"entries\":[{\"stacktrace\":\"TimeoutException\"}]}}");
+
+    for (String state : List.of("FINISHED", "CANCELED")) {
+      overview(state, 0);
+      assertThat(client.runningJob().reason())
+          .isEqualTo("the job is " + state + ": it was stopped by a request to Flink");
+    }
+  }
+
+  @Test
   void asksForManyMetricsInSeveralRequests() {
     String path = "/jobs/j1/vertices/v1/metrics";
     List<String> ids = IntStream.range(0, 26).mapToObj(i -> i + ".sink.t.wanted").toList();
