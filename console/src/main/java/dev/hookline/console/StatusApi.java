@@ -37,7 +37,7 @@ final class StatusApi {
             config.admin(),
             Optional.empty(),
             config.flink(),
-            config.clickhouse().analyst(),
+            config.clickhouse().auditor(),
             config.worker());
     worker = config.worker().map(WorkerProbe::new);
   }

@@ -67,7 +67,7 @@ public final class StatusCommand implements Callable<Integer> {
           new StatusReport(
               installation,
               status,
-              OrganisationStatus.read(status, installation.analyst()),
+              OrganisationStatus.read(status, installation.auditor()),
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
     report.lines(all).forEach(terminal::printLine);

@@ -135,7 +135,7 @@ public record Installation(
 
   /** Reads the status from all components. */
   public Status status() {
-    ClickHouseClient client = analyst().withTimeout(Duration.ofSeconds(10));
+    ClickHouseClient client = auditor().withTimeout(Duration.ofSeconds(10));
     return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, client, worker)
         .read();
   }

@@ -1,5 +1,6 @@
 package dev.hookline.standalone.servers.clickhouse;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
@@ -9,6 +10,7 @@ import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -40,6 +42,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private static final String HOST = "127.0.0.1";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final int PING_TIMEOUT_MILLIS = 2000;
+  private static final long MAX_ANALYST_MEMORY_BYTES = 4_000_000_000L;
 
   private final Path directory;
   private final int port;
@@ -223,6 +226,17 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
         "clickhouse/config.xml",
         Map.of("port", port, "backups", backups.xml()),
         conf.resolve("config.xml"));
+    Template.write(
+        "clickhouse/workloads.sql",
+        Map.of("maxMemory", maxAnalystMemory()),
+        conf.resolve("workloads.sql"));
+  }
+
+  /** Returns the bytes for all queries of the analyst. Kafka and Flink share the machine. */
+  static long maxAnalystMemory() {
+    long machine =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return Math.min(MAX_ANALYST_MEMORY_BYTES, machine / 4);
   }
 
   private List<String> command() {

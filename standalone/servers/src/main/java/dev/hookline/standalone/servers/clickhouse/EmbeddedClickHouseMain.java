@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * {@code conf/config.xml}, and optionally the folder or S3 URL for backups.
  *
  * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
- * first file starts the HTTP listener. The second is a pipe, which stays open until SIGTERM.
+ * first file runs {@code conf/workloads.sql}, if that exists, and starts the HTTP listener. The
+ * second is a pipe, which stays open until SIGTERM.
  */
 public final class EmbeddedClickHouseMain {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
@@ -47,7 +48,9 @@ public final class EmbeddedClickHouseMain {
     Path conf = Path.of(arguments[1], "conf");
     Path data = Path.of(arguments[1], "data");
     disableFunctions(data);
-    Path start = Files.writeString(conf.resolve("start.sql"), "SYSTEM START LISTEN HTTP");
+    Path workloads = conf.resolve("workloads.sql");
+    String setup = Files.exists(workloads) ? Files.readString(workloads) : "";
+    Path start = Files.writeString(conf.resolve("start.sql"), setup + "SYSTEM START LISTEN HTTP");
     String[] commandLine = {
       "clickhouse",
       "--config-file=" + conf.resolve("config.xml"),

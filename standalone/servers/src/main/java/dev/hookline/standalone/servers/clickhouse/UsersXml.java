@@ -58,7 +58,7 @@ final class UsersXml {
     parse(sql)
         .forEach(
             (name, user) -> {
-              profiles.append(element(name, profile(user.settings())));
+              profiles.append(element(name, profile(name, user.settings())));
               users.append(
                   element(
                       name,
@@ -86,7 +86,7 @@ final class UsersXml {
     return users;
   }
 
-  private static String profile(String settings) {
+  private static String profile(String user, String settings) {
     StringBuilder values = new StringBuilder();
     StringBuilder constraints = new StringBuilder();
     for (String text : settings.split(", ", -1)) {
@@ -104,6 +104,10 @@ final class UsersXml {
         constraints.append(
             element(name, element("min", setting.group(3)) + element("max", setting.group(4))));
       }
+    }
+    if (user.equals(EmbeddedClickHouse.ANALYST)) {
+      values.append(element("workload", "default")); // see workloads.sql
+      constraints.append(element("workload", "<const/>"));
     }
     return values + element("constraints", constraints.toString());
   }

@@ -1,8 +1,10 @@
 <!-- The users of the embedded ClickHouse, generated at every start from V002__users.sql. -->
 <clickhouse>
   <profiles>
-    <!-- A server's defaults, where the library has others. -->
     <default>
+      <!-- See workloads.sql. -->
+      <workload>unlimited</workload>
+      <!-- A server's defaults, where the library has others. -->
       <implicit_select>0</implicit_select>
       <allow_introspection_functions>0</allow_introspection_functions>
     </default>
@@ -15,7 +17,7 @@
     <default>
       <password/>
       <profile>one_session</profile>
-      <grants><query>GRANT SYSTEM LISTEN ON *.*</query></grants>
+      <grants><query>GRANT SYSTEM LISTEN, CREATE RESOURCE, DROP RESOURCE, CREATE WORKLOAD, DROP WORKLOAD ON *.*</query></grants>
     </default>
 {{users}}
   </users>

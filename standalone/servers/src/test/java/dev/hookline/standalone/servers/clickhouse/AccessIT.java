@@ -228,8 +228,24 @@ class AccessIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"profile=default", "profile=hookline_writer"})
-  void anotherProfileKeepsTheLimits(String profile) {
+  @ValueSource(strings = {"workload = 'unlimited'", "profile = 'default'"})
+  void analystCannotLeaveItsWorkload(String setting) {
+    assertThat(analyst.error("SELECT 1 SETTINGS " + setting)).contains(CONSTRAINT_VIOLATION);
+  }
+
+  @Test
+  void onlyTheAnalystHasAMemoryLimitThatSurvivesAReset() {
+    String query =
+        "SELECT 1 SETTINGS reserve_memory = " + (EmbeddedClickHouse.maxAnalystMemory() + 1);
+
+    assertThat(analyst.error(query + ", max_memory_usage = DEFAULT, workload = DEFAULT"))
+        .contains("RESOURCE_LIMIT_EXCEEDED");
+    assertThat(List.of(job.ok(query), writer.ok(query), auditor.ok(query))).containsOnly("1");
+  }
+
+  @Test
+  void anotherProfileKeepsTheLimits() {
+    String profile = "profile=hookline_writer";
     assertThat(
             analyst.ok("SELECT getSetting('max_execution_time'), getSetting('readonly')", profile))
         .isEqualTo("600\t2");
