@@ -167,8 +167,6 @@ services:
       test: [CMD, bash, -c, *http, health, "8081", /overview]
     # A materialized view that is created after the job's first inserts would lack them.
     depends_on: {migrations: {condition: service_completed_successfully}}
-    ports:
-      - "127.0.0.1:${HOOKLINE_FLINK_PORT:-8082}:8081"
 
   # Both run the job, and one is enough.
   taskmanager:
@@ -297,7 +295,7 @@ services:
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_NODE_ID: "1"
       KAFKA_CONTROLLER_QUORUM_VOTERS: "1@127.0.0.1:9093"
-      # one address for the containers, one for this machine
+      # one address for the containers, one for deploy/docker/host-ports.yml
       KAFKA_LISTENERS: "INSIDE://:9092,OUTSIDE://:9094,CONTROLLER://127.0.0.1:9093"
       KAFKA_ADVERTISED_LISTENERS: "INSIDE://kafka:9092,OUTSIDE://127.0.0.1:${HOOKLINE_KAFKA_PORT:-9092}"
       KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,OUTSIDE:PLAINTEXT"
@@ -318,8 +316,6 @@ services:
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "500"
     volumes:
       - kafka-data:/var/lib/kafka/data
-    ports:
-      - "127.0.0.1:${HOOKLINE_KAFKA_PORT:-9092}:9094"
 
   # In memory only: what is lost with it is saved work. When full it refuses claims instead of forgetting some.
   redis:

@@ -1,4 +1,4 @@
-# What the commands work on by `--installation conf/compose.yaml`: docker-compose.yml as it is shipped, seen from the same
+# What the commands work on by `--installation conf/compose.yaml`: docker-compose.yml with deploy/docker/host-ports.yml, seen from the same
 # machine. For another deployment copy this file, or set the variables.
 gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"
 admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"

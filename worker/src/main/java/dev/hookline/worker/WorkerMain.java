@@ -1,5 +1,7 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.HttpCredentials;
+import dev.hookline.config.StackCredentials;
 import dev.hookline.server.ServerMain;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +28,8 @@ public final class WorkerMain {
 
   private static void start(Path file) {
     WorkerConfig config = WorkerConfig.load(file, System.getenv());
+    StackCredentials.of(System.getenv())
+        .ifPresent(stack -> HttpCredentials.useCertificate(config.flink(), stack));
     Worker worker = new Worker(config, config.loadApis(System.getenv()));
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close, "stop"));
   }

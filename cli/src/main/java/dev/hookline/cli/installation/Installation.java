@@ -2,6 +2,7 @@ package dev.hookline.cli.installation;
 
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.HttpCredentials;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.flink.FlinkClient;
@@ -14,6 +15,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.config.StackCredentials;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.Backups;
 import dev.hookline.maintenance.erasure.ErasureConfig;
@@ -47,6 +49,7 @@ import java.util.Optional;
  * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
  *     sending
  * @param connectionStore the directory of {@code hookline connect}, if the gateway reads it
+ * @param credentials the directory with the admin token and Flink's key of a local stack
  */
 public record Installation(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
@@ -60,7 +63,8 @@ public record Installation(
     Optional<URI> worker,
     Optional<URI> console,
     Optional<Path> gatewayConfig,
-    Optional<Path> connectionStore) {
+    Optional<Path> connectionStore,
+    Optional<Path> credentials) {
 
   /**
    * A ClickHouse server.
@@ -88,7 +92,7 @@ public record Installation(
       Optional<String> cluster) {}
 
   /**
-   * Loads the file.
+   * Loads the file, and registers its {@linkplain HttpCredentials credentials}.
    *
    * @param file such as {@code conf/compose.yaml}
    * @param environment the variables that the file refers to
@@ -96,7 +100,15 @@ public record Installation(
    */
   public static Installation load(Path file, Map<String, String> environment) {
     try {
-      return Settings.load(file, Installation.class, environment);
+      Installation installation = Settings.load(file, Installation.class, environment);
+      installation
+          .credentials
+          .map(StackCredentials::new)
+          .ifPresent(
+              stack ->
+                  HttpCredentials.useAll(
+                      installation.flink, installation.admin, installation.worker, stack));
+      return installation;
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }

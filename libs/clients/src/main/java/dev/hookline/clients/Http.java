@@ -45,6 +45,7 @@ public final class Http {
 
   private static final PoolingHttpClientConnectionManager POOL =
       PoolingHttpClientConnectionManagerBuilder.create()
+          .setTlsSocketStrategy(HttpCredentials::startTls)
           .setMaxConnPerRoute(MAX_CONNECTIONS)
           .setMaxConnTotal(4 * MAX_CONNECTIONS)
           .setDefaultConnectionConfig(
@@ -79,7 +80,9 @@ public final class Http {
    * @param timeout how long each read from the socket may take
    */
   public static Response get(URI uri, Duration timeout) throws IOException {
-    return read(send(new HttpGet(uri), timeout), MAX_TEXT_BYTES);
+    HttpGet request = new HttpGet(uri);
+    HttpCredentials.authorize(request);
+    return read(send(request, timeout), MAX_TEXT_BYTES);
   }
 
   /** Sends JSON by POST, with a timeout as for {@link #get}. */
@@ -134,6 +137,8 @@ public final class Http {
     return HttpClients.custom()
         .setConnectionManager(POOL)
         .setUserAgent("Hookline")
+        // Otherwise a connection with a client certificate is never reused.
+        .disableConnectionState()
         .disableAutomaticRetries()
         .disableRedirectHandling()
         .disableContentCompression()

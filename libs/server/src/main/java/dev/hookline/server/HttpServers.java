@@ -1,14 +1,20 @@
 package dev.hookline.server;
 
 import dev.hookline.config.HostCheck;
+import dev.hookline.config.StackCredentials;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.UnauthorizedResponse;
 import io.javalin.util.JavalinException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -17,6 +23,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 public final class HttpServers {
   private static final int MIN_THREADS = 4;
   private static final int ADMIN_THREADS = 8;
+  private static final Set<String> OPEN_PATHS = Set.of("/livez", "/readyz", "/metrics");
 
   private HttpServers() {}
 
@@ -44,8 +51,9 @@ public final class HttpServers {
   }
 
   /**
-   * Creates a server with {@code /livez}, {@code /readyz} and {@code /metrics}. It has no
-   * authentication, so it rejects requests from the web pages of other sites.
+   * Creates a server with {@code /livez}, {@code /readyz} and {@code /metrics}. It rejects requests
+   * from the web pages of other sites. In a local stack, all other routes and the reason of {@code
+   * /readyz} need the {@linkplain StackCredentials admin token}.
    *
    * @param readinessError why the process is not ready; empty if it is ready
    * @param metrics in Prometheus's text format
@@ -56,16 +64,22 @@ public final class HttpServers {
       Supplier<Optional<String>> readinessError,
       Supplier<String> metrics,
       Consumer<JavalinConfig> setup) {
+    Optional<String> authorization =
+        StackCredentials.of(System.getenv()).map(StackCredentials::adminAuthorization);
     return create(
         listen,
         ADMIN_THREADS,
         javalin -> {
           javalin.routes.before(request -> checkHost(request, hosts));
+          javalin.routes.before(request -> checkToken(request, authorization));
           javalin.routes.get("/livez", request -> request.result("ok\n"));
           javalin.routes.get(
               "/readyz",
               request -> {
-                Optional<String> error = readinessError.get();
+                Optional<String> error =
+                    readinessError
+                        .get()
+                        .map(reason -> isAuthorized(request, authorization) ? reason : "not ready");
                 request.status(error.isEmpty() ? 200 : 503).result(error.orElse("ok") + "\n");
               });
           javalin.routes.get(
@@ -76,6 +90,22 @@ public final class HttpServers {
                       .result(metrics.get()));
           setup.accept(javalin);
         });
+  }
+
+  private static void checkToken(Context request, Optional<String> authorization) {
+    if (!OPEN_PATHS.contains(request.path()) && !isAuthorized(request, authorization)) {
+      request.header("WWW-Authenticate", "Bearer");
+      throw new UnauthorizedResponse("Send credentials/admin-token of the home as a bearer token.");
+    }
+  }
+
+  private static boolean isAuthorized(Context request, Optional<String> authorization) {
+    byte[] sent =
+        Objects.requireNonNullElse(request.header("Authorization"), "")
+            .getBytes(StandardCharsets.UTF_8);
+    return authorization
+        .map(expected -> MessageDigest.isEqual(sent, expected.getBytes(StandardCharsets.UTF_8)))
+        .orElse(true);
   }
 
   private static void checkHost(Context request, HostCheck hosts) {

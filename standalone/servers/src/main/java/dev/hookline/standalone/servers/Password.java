@@ -1,15 +1,10 @@
 package dev.hookline.standalone.servers;
 
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -49,11 +44,9 @@ public enum Password {
       try {
         String configured = password.fromEnvironment(environment);
         if (!configured.isEmpty()) {
-          password.store(stack, configured);
+          PrivateFile.write(password.file(stack), configured);
         } else if (!Files.exists(password.file(stack)) || password.read(stack).isEmpty()) {
-          byte[] random = new byte[RANDOM_BYTES];
-          RANDOM.nextBytes(random);
-          password.store(stack, HexFormat.of().formatHex(random));
+          PrivateFile.write(password.file(stack), generate());
         }
       } catch (IOException e) {
         throw new StandaloneException("cannot prepare " + password.variable() + ": " + e, e);
@@ -123,14 +116,10 @@ public enum Password {
     return configured;
   }
 
-  /** Writes the file atomically, so that a killed start leaves no partial password. */
-  private void store(DataDirectory stack, String value) throws IOException {
-    Path temporary = Files.createDirectories(stack.data("passwords")).resolve(label() + ".next");
-    Files.deleteIfExists(temporary);
-    Files.createFile(
-        temporary,
-        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(temporary, value, WRITE, SYNC);
-    Files.move(temporary, file(stack), StandardCopyOption.ATOMIC_MOVE);
+  /** Returns 192 random bits in hex. */
+  public static String generate() {
+    byte[] random = new byte[RANDOM_BYTES];
+    RANDOM.nextBytes(random);
+    return HexFormat.of().formatHex(random);
   }
 }

@@ -1,7 +1,9 @@
 package dev.hookline.standalone.flink;
 
+import dev.hookline.config.StackCredentials;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.PrivateFile;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.JavaServer;
 import dev.hookline.standalone.servers.launch.Template;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The directory that the processes of a cluster share. It has the layout of Flink's distribution,
@@ -27,12 +30,14 @@ final class ClusterFiles {
   private final DataDirectory directory;
   private final Path home;
   private final FlinkJob job;
+  private final Optional<StackCredentials> tls;
 
-  ClusterFiles(Path lib, DataDirectory directory, FlinkJob job) {
+  ClusterFiles(Path lib, DataDirectory directory, FlinkJob job, Optional<StackCredentials> tls) {
     this.lib = lib;
     this.directory = directory;
     this.home = directory.data("flink");
     this.job = job;
+    this.tls = tls;
   }
 
   Path log(String process) {
@@ -46,7 +51,9 @@ final class ClusterFiles {
    * @param config the values of config.yaml
    */
   void prepare(Map<String, Object> config) {
-    Template.write("flink/config.yaml", config, home.resolve("conf/config.yaml"));
+    PrivateFile.write(
+        home.resolve("conf/config.yaml"),
+        Template.render("flink/config.yaml", config) + tls.map(ClusterFiles::tlsConfig).orElse(""));
     Template.write("flink/" + START, Map.of(), home.resolve("conf").resolve(START));
     try {
       // Flink warns at every start if this directory is missing.
@@ -59,6 +66,16 @@ final class ClusterFiles {
     } catch (IOException e) {
       throw new StandaloneException("cannot write to " + home + ": " + e, e);
     }
+  }
+
+  private static String tlsConfig(StackCredentials credentials) {
+    return Template.render(
+        "flink/tls.yaml",
+        Map.of(
+            "keyStore",
+            credentials.flinkKeyStore(),
+            "password",
+            StackCredentials.KEY_STORE_PASSWORD));
   }
 
   /**

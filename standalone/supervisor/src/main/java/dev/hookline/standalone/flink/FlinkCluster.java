@@ -1,7 +1,9 @@
 package dev.hookline.standalone.flink;
 
+import dev.hookline.clients.HttpCredentials;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.SavepointOutcome;
+import dev.hookline.config.StackCredentials;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -28,9 +31,10 @@ public final class FlinkCluster extends ProcessGroup {
   private final List<TaskManager> taskManagers;
 
   private FlinkCluster(Builder options, int restPort, int rpcPort) {
-    String url = "http://127.0.0.1:" + restPort;
+    String url = (options.tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + restPort;
+    options.tls.ifPresent(tls -> HttpCredentials.useCertificate(URI.create(url), tls));
     this.rest = new FlinkClient(URI.create(url));
-    this.files = new ClusterFiles(options.lib, options.directory, options.job);
+    this.files = new ClusterFiles(options.lib, options.directory, options.job, options.tls);
     // Frequent heartbeats cost CPU, and only help if another TaskManager can take over at once.
     Duration heartbeatInterval = Duration.ofMillis(options.taskManagers > 1 ? 500 : 2_500);
     this.config =
@@ -143,6 +147,7 @@ public final class FlinkCluster extends ProcessGroup {
 
     private Duration heartbeatTimeout = Duration.ofMillis(4_500);
     private int taskManagers = 1;
+    private Optional<StackCredentials> tls = Optional.empty();
 
     private Builder(Path lib, DataDirectory directory, FlinkJob job) {
       this.lib = lib;
@@ -166,6 +171,12 @@ public final class FlinkCluster extends ProcessGroup {
      */
     public Builder heartbeatTimeout(Duration timeout) {
       this.heartbeatTimeout = timeout;
+      return this;
+    }
+
+    /** Requires the stack's certificate on the REST, RPC, blob and data ports. */
+    public Builder mutualTls(StackCredentials credentials) {
+      this.tls = Optional.of(credentials);
       return this;
     }
 

@@ -72,6 +72,7 @@ final class LocalStack implements AutoCloseable {
     for (ServerType type : ServerType.values()) {
       builder.port(type, settings.port(type.label()));
     }
+    builder.broker(kafka -> kafka.password(settings.credentials().kafkaPassword()));
     servers = builder.backups(settings.backups()).start();
   }
 
@@ -93,7 +94,10 @@ final class LocalStack implements AutoCloseable {
             .withEnvironment(settings.environment());
     // Each subtask takes part in each checkpoint, which is most of the CPU without events.
     Objects.requireNonNull(servers)
-        .startFlink(job.withParallelism(settings.taskManagers()), settings.taskManagers());
+        .startFlink(
+            job.withParallelism(settings.taskManagers()),
+            settings.taskManagers(),
+            settings.credentials().forHttp());
   }
 
   private void startProgram(Program program, Path config, String url, String adminUrl) {

@@ -1,5 +1,6 @@
 package dev.hookline.standalone.supervisor;
 
+import dev.hookline.config.StackCredentials;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
@@ -97,13 +98,14 @@ public final class ServerGroup implements AutoCloseable {
    *
    * @throws StandaloneException if it does not come up; the other components continue
    */
-  public FlinkCluster startFlink(FlinkJob job, int taskManagers) {
+  public FlinkCluster startFlink(FlinkJob job, int taskManagers, StackCredentials credentials) {
     options.progress.accept("Starting flink ...");
     // Not synchronized: the start takes seconds, and close() must not wait for it.
     FlinkCluster flink =
         FlinkCluster.builder(options.lib("flink"), options.directory, job)
             .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting())
             .taskManagers(taskManagers)
+            .mutualTls(credentials)
             .start();
     if (!registerUnlessClosed(flink)) {
       flink.close();

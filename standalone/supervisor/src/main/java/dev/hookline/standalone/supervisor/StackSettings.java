@@ -3,8 +3,10 @@ package dev.hookline.standalone.supervisor;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.config.StackCredentials;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -130,6 +132,10 @@ public final class StackSettings {
     return requestsOutbox(context) || Files.exists(context.home().resolve("postgres/data"));
   }
 
+  CredentialFiles credentials() {
+    return new CredentialFiles(context.home().resolve("credentials"));
+  }
+
   int taskManagers() {
     return taskManagers;
   }
@@ -172,6 +178,7 @@ public final class StackSettings {
       String variable = portVariable(component);
       ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
     }
+    credentials().prepare();
     redisUnavailableReason = RedisServer.unavailableReason(progress);
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());
@@ -182,13 +189,24 @@ public final class StackSettings {
             "kafka.bootstrapServers",
             "must be \"${HOOKLINE_KAFKA}\" in " + gatewayConfig + ": the stack runs its own Kafka");
       }
+      requireKafkaLogin(config.kafka().clientProperties(), gatewayConfig);
       gateway = url(config.listen());
       admin = url(config.admin());
       console =
           url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
-      WorkerConfig.load(workerConfig(), readerEnvironment()).loadApis(readerEnvironment());
+      WorkerConfig worker = WorkerConfig.load(workerConfig(), readerEnvironment());
+      worker.loadApis(readerEnvironment());
+      requireKafkaLogin(worker.kafka().clientProperties(), workerConfig());
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  private static void requireKafkaLogin(KafkaAccess access, Path file) {
+    if (access.equals(KafkaAccess.NONE)) {
+      throw new SettingException(
+          "kafka.clientProperties",
+          "must be \"${HOOKLINE_KAFKA_PROPERTIES}\" in " + file + ": Kafka needs a password");
     }
   }
 
@@ -257,7 +275,7 @@ public final class StackSettings {
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put(BACKUP_TO, backups());
     variables.put("HOOKLINE_ERASURE_DIR", context.home().resolve("erasures").toString());
-    variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
+    variables.put("HOOKLINE_FLINK", "https://" + address("flink"));
     return variables;
   }
 
@@ -287,6 +305,8 @@ public final class StackSettings {
     variables.put(portVariable("gateway"), Integer.toString(port("gateway")));
     variables.put(portVariable("admin"), Integer.toString(port("admin")));
     variables.put("HOOKLINE_KAFKA", address("kafka"));
+    variables.put("HOOKLINE_KAFKA_PROPERTIES", credentials().kafkaProperties().toString());
+    variables.put(StackCredentials.VARIABLE, credentials().directory().toString());
     variables.put("HOOKLINE_OUTBOX", outbox());
     variables.put("HOOKLINE_DURABILITY", hasOutbox() ? "kafka-or-outbox" : "kafka");
     variables.put(
@@ -303,8 +323,8 @@ public final class StackSettings {
         # The stack that runs here; the commands read it. Written by 'hookline up'.
         gateway: "%s"
         admin: "%s"
-        kafka: {bootstrapServers: "%s"}
-        flink: "http://%s"
+        kafka: {bootstrapServers: "%s", clientProperties: credentials/kafka.properties}
+        flink: "https://%s"
         clickhouse:
           url: "http://%s"
           analystPassword: "${file:passwords/analyst}"
@@ -322,6 +342,7 @@ public final class StackSettings {
         console: "%s"
         gatewayConfig: "%s"
         connectionStore: connections
+        credentials: credentials
         """
         .formatted(
             gateway,

@@ -92,7 +92,6 @@ final class DemoText {
         .ifPresent(page -> terminal.print("web page    " + page + "   <- open this"));
     terminal.print("gateway     " + installation.gateway());
     terminal.print("metrics     " + installation.admin() + "/metrics");
-    terminal.print("flink       " + installation.flink());
     terminal.print("clickhouse  " + installation.clickhouse().url());
     terminal.print("try         " + curlPing(installation.gateway().toString()));
     terminal.print("");

@@ -28,6 +28,7 @@ class ComposeFileTest {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
   private static final String COMPOSE = text("docker-compose.yml");
+  private static final String HOST_PORTS = "deploy/docker/host-ports.yml";
   private static final String DOCKERFILE = text("deploy/docker/Dockerfile");
 
   private static String text(String file) {
@@ -95,7 +96,7 @@ class ComposeFileTest {
     String host = "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}";
     assertThat(COMPOSE).contains("HOOKLINE_CONSOLE_PUBLISHED_ON: \"" + host);
     assertThat(ports)
-        .hasSize(8)
+        .hasSize(6)
         .allMatch(
             port ->
                 port.startsWith("127.0.0.1:${HOOKLINE_")
@@ -105,7 +106,7 @@ class ComposeFileTest {
   @Test
   void theExampleOfSettingsNamesEveryVariable() {
     assertThat(names("(?m)^#(HOOKLINE_\\w+)=", text(".env.example")))
-        .isEqualTo(names("\\$\\{(HOOKLINE_\\w+)", COMPOSE));
+        .isEqualTo(names("\\$\\{(HOOKLINE_\\w+)", COMPOSE + text(HOST_PORTS)));
   }
 
   private static Set<String> names(String regex, String text) {

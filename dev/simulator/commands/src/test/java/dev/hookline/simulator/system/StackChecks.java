@@ -67,12 +67,21 @@ abstract class StackChecks {
         "SELECT sum(pr_opened) FROM v_employee_metrics_hourly WHERE person_id = '583231'", "1");
   }
 
+  @Test
+  @Order(3)
+  void onlyTheDemosConsoleServesAStranger() throws Exception {
+    stack.awaitAllUp();
+    Stranger stranger = new Stranger(stack);
+    stranger.assertEveryPortRefuses("console");
+    stranger.assertSecretsAreHidden();
+  }
+
   /**
    * The terminal sends the signal to the whole process group. If the broker ended at once, the
    * gateway could not finish its requests.
    */
   @Test
-  @Order(3)
+  @Order(4)
   void ctrlCStopsEverythingInOrder() throws Exception {
     List<ProcessHandle> processes = stack.processes();
     new ProcessBuilder("/bin/sh", "-c", "kill -INT -" + demo.pid()).start().waitFor();

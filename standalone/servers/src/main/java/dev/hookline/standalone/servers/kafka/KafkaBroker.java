@@ -3,6 +3,7 @@ package dev.hookline.standalone.servers.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.PrivateFile;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.JavaServer;
 import dev.hookline.standalone.servers.launch.Template;
@@ -28,6 +29,7 @@ public final class KafkaBroker extends ProcessService {
   private final JavaServer jvm;
   private final int heapMib;
   private final int port;
+  private final String password;
   private final String clusterId;
   private final Path config;
   private final Path logDirs;
@@ -52,9 +54,10 @@ public final class KafkaBroker extends ProcessService {
     values.put(
         "advertised", options.listeners(port, options.advertisedHost, options.advertisedPort));
     values.put("dataDir", escaped(logDirs.toString()));
-    this.config =
-        Template.write(
-            "kafka/server.properties", values, directory.data(name()).resolve("server.properties"));
+    this.password = options.password;
+    String login = password.isEmpty() ? "" : BrokerLogin.brokerProperties(password);
+    this.config = directory.data(name()).resolve("server.properties");
+    PrivateFile.write(config, Template.render("kafka/server.properties", values) + login);
   }
 
   /** Escapes a value for a properties file, which Kafka reads as ISO 8859-1. */
@@ -105,7 +108,7 @@ public final class KafkaBroker extends ProcessService {
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
         "response from the broker on port " + port,
-        () -> BrokerProbe.isUnfenced(port),
+        () -> BrokerProbe.isUnfenced(port, password),
         START_TIMEOUT);
   }
 
@@ -136,6 +139,7 @@ public final class KafkaBroker extends ProcessService {
     private int port;
     private String portSetting = "the broker's port";
     private int heapMib = 256;
+    private String password = "";
     private int proxiedPort;
     private String advertisedHost = "127.0.0.1";
     private int advertisedPort;
@@ -154,6 +158,12 @@ public final class KafkaBroker extends ProcessService {
     public Builder port(int chosen, String setting) {
       this.port = chosen;
       this.portSetting = setting;
+      return this;
+    }
+
+    /** Requires a {@link BrokerLogin} on both ports. A proxied broker cannot have a password. */
+    public Builder password(String required) {
+      this.password = required;
       return this;
     }
 

@@ -1,0 +1,184 @@
+package dev.hookline.simulator.system;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.config.StackCredentials;
+import dev.hookline.standalone.supervisor.Home;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Tries every TCP port of a stack's processes, as a user of the machine who has no credential. */
+final class Stranger {
+  /** Kafka's DescribeCluster, version 0. An open broker and an open controller both respond. */
+  private static final byte[] DESCRIBE_CLUSTER =
+      HexFormat.of().parseHex("0000000d003c000000000001ffff000000");
+
+  /** The state of a listening socket in /proc/net/tcp. */
+  private static final String LISTEN = "0A";
+
+  private final StackUnderTest stack;
+  private final Installation installation;
+  private final StackCredentials credentials;
+
+  Stranger(StackUnderTest stack) {
+    this.stack = stack;
+    installation = Installation.load(new Home(stack.home()).installationFile(), System.getenv());
+    credentials = new StackCredentials(installation.credentials().orElseThrow());
+  }
+
+  /**
+   * Fails for a port that serves a stranger, unless its process is one of {@code openProcesses}.
+   */
+  void assertEveryPortRefuses(String... openProcesses) throws Exception {
+    assertThat(listeningPorts(stack.state().supervisor().pid())).isEmpty();
+    for (var process : stack.state().processes()) {
+      List<Integer> ports = listeningPorts(process.pid());
+      assertThat(ports).as(process.name()).isNotEmpty();
+      if (!List.of(openProcesses).contains(process.name())) {
+        for (int port : ports) {
+          assertRefuses(process.name(), port);
+        }
+      }
+    }
+  }
+
+  void assertSecretsAreHidden() throws IOException {
+    assertThat(permissions(stack.home())).isEqualTo("rwx------");
+    assertThat(permissions(stack.home().resolve("kafka/server.properties"))).isEqualTo("rw-------");
+    List<Path> secrets = new ArrayList<>(files(credentials.directory()));
+    secrets.addAll(files(stack.home().resolve("passwords")));
+    for (Path secret : secrets) {
+      assertThat(permissions(secret)).as("%s", secret).isEqualTo("rw-------");
+      for (ProcessHandle process : stack.processes()) {
+        assertThat(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"), ISO_8859_1))
+            .doesNotContain(Files.readString(secret, ISO_8859_1));
+      }
+    }
+  }
+
+  private void assertRefuses(String process, int port) throws Exception {
+    switch (port == installation.admin().getPort() ? "admin" : process) {
+      case "kafka" ->
+          assertThat(exchange(port, DESCRIBE_CLUSTER, 1)).as("kafka %d", port).isEmpty();
+      case "flink-jobmanager", "flink-tm-1", "flink-tm-2" -> assertNeedsCertificate(port);
+      case "redis" ->
+          assertThat(exchange(port, "DBSIZE\r\n".getBytes(ISO_8859_1), 7)).isEqualTo("-NOAUTH");
+      case "postgres" ->
+          assertThatThrownBy(
+                  () ->
+                      DriverManager.getConnection(
+                              "jdbc:postgresql://127.0.0.1:" + port + "/hookline",
+                              "hookline",
+                              "guess")
+                          .close())
+              .hasMessageContaining("password authentication failed");
+      case "clickhouse" -> assertThat(status(port, "GET /?query=SELECT+1")).isGreaterThan(400);
+      case "gateway" -> assertThat(status(port, "POST /webhooks/github/acme")).isEqualTo(401);
+      case "admin" -> assertNeedsToken(port, "/settings", "/settings/");
+      case "worker" -> assertNeedsToken(port, "/tasks", "/alerts");
+      case "console" -> assertThat(status(port, "GET /api/alerts")).isEqualTo(401);
+      default -> throw new AssertionError("no check for port " + port + " of " + process);
+    }
+  }
+
+  private static void assertNeedsToken(int port, String... paths) throws IOException {
+    assertThat(status(port, "GET /livez")).isEqualTo(200);
+    assertThat(status(port, "GET /metrics")).isEqualTo(200);
+    for (String path : paths) {
+      assertThat(status(port, "GET " + path)).as(path).isEqualTo(401);
+    }
+  }
+
+  /** The two handshakes differ only in the client's certificate. */
+  private void assertNeedsCertificate(int port) throws Exception {
+    handshake(credentials.flinkTls(), port);
+    var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(
+        KeyStore.getInstance(
+            credentials.flinkKeyStore().toFile(),
+            StackCredentials.KEY_STORE_PASSWORD.toCharArray()));
+    SSLContext withoutKey = SSLContext.getInstance("TLS");
+    withoutKey.init(null, trust.getTrustManagers(), null);
+    assertThatThrownBy(() -> handshake(withoutKey, port), "flink %d", port)
+        .isInstanceOf(IOException.class);
+  }
+
+  private static void handshake(SSLContext tls, int port) throws IOException {
+    try (SSLSocket socket = (SSLSocket) connect(tls.getSocketFactory(), port)) {
+      socket.startHandshake();
+    }
+  }
+
+  private static int status(int port, String methodAndPath) throws IOException {
+    String request =
+        methodAndPath
+            + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
+            + "X-GitHub-Event: ping\r\nX-GitHub-Delivery: 1\r\nContent-Length: 0\r\n\r\n";
+    String response = exchange(port, request.getBytes(ISO_8859_1), "HTTP/1.1 200".length());
+    return Integer.parseInt(response.substring("HTTP/1.1 ".length()));
+  }
+
+  private static String exchange(int port, byte[] request, int maxBytes) throws IOException {
+    try (Socket socket = connect(SocketFactory.getDefault(), port)) {
+      socket.getOutputStream().write(request);
+      return new String(socket.getInputStream().readNBytes(maxBytes), ISO_8859_1);
+    }
+  }
+
+  private static Socket connect(SocketFactory factory, int port) throws IOException {
+    Socket socket = factory.createSocket("127.0.0.1", port);
+    socket.setSoTimeout((int) StackUnderTest.TIMEOUT.toMillis());
+    return socket;
+  }
+
+  private static List<Integer> listeningPorts(long pid) throws IOException {
+    Set<String> descriptors = new HashSet<>();
+    for (Path descriptor : files(Path.of("/proc/" + pid + "/fd"))) {
+      try {
+        descriptors.add(Files.readSymbolicLink(descriptor).toString());
+      } catch (NoSuchFileException e) {
+        // closed since the listing
+      }
+    }
+    List<String> sockets = new ArrayList<>(Files.readAllLines(Path.of("/proc/net/tcp")));
+    if (Files.exists(Path.of("/proc/net/tcp6"))) {
+      sockets.addAll(Files.readAllLines(Path.of("/proc/net/tcp6")));
+    }
+    // Field 1 is the local address, 3 the state, and 9 the inode: proc_net(5).
+    return sockets.stream()
+        .map(line -> line.strip().split(" +"))
+        .filter(fields -> fields[3].equals(LISTEN))
+        .filter(fields -> descriptors.contains("socket:[" + fields[9] + "]"))
+        .map(fields -> Integer.parseInt(fields[1].substring(fields[1].indexOf(':') + 1), 16))
+        .toList();
+  }
+
+  private static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.toList();
+    }
+  }
+
+  private static String permissions(Path file) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+  }
+}

@@ -1,0 +1,56 @@
+package dev.hookline.clients;
+
+import dev.hookline.config.StackCredentials;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLSocket;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.TlsSocketStrategy;
+import org.apache.hc.core5.http.HttpRequest;
+import org.apache.hc.core5.http.protocol.HttpContext;
+
+/**
+ * The credentials that {@link Http} presents to the servers of a local stack, by host and port. No
+ * other server gets them. Thread-safe.
+ */
+public final class HttpCredentials {
+  private static final Map<String, String> TOKENS = new ConcurrentHashMap<>();
+  private static final Map<String, StackCredentials> CERTIFICATES = new ConcurrentHashMap<>();
+  private static final TlsSocketStrategy DEFAULT_TLS = DefaultClientTlsStrategy.createDefault();
+
+  private HttpCredentials() {}
+
+  /** Uses Flink's certificate, and sends the admin token with each later GET to the other two. */
+  public static void useAll(
+      URI flink, URI admin, Optional<URI> worker, StackCredentials credentials) {
+    useCertificate(flink, credentials);
+    String authorization = credentials.adminAuthorization();
+    TOKENS.put(admin.getAuthority(), authorization);
+    worker.ifPresent(address -> TOKENS.put(address.getAuthority(), authorization));
+  }
+
+  /** Uses mutual TLS for each later connection to Flink's REST API. */
+  public static void useCertificate(URI flink, StackCredentials credentials) {
+    CERTIFICATES.put(flink.getAuthority(), credentials);
+  }
+
+  static void authorize(HttpRequest request) {
+    String authorization = TOKENS.get(String.valueOf(request.getAuthority()));
+    if (authorization != null) {
+      request.setHeader("Authorization", authorization);
+    }
+  }
+
+  static SSLSocket startTls(
+      Socket socket, String host, int port, Object attachment, HttpContext context)
+      throws IOException {
+    StackCredentials credentials = CERTIFICATES.get(host + ":" + port);
+    TlsSocketStrategy tls =
+        credentials == null ? DEFAULT_TLS : new DefaultClientTlsStrategy(credentials.flinkTls());
+    return tls.upgrade(socket, host, port, attachment, context);
+  }
+}

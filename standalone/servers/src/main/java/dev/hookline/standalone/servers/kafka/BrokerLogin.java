@@ -1,0 +1,36 @@
+package dev.hookline.standalone.servers.kafka;
+
+/** The settings for SASL/PLAIN with one user. A password may have only letters and digits. */
+public final class BrokerLogin {
+  static final String USER = "hookline";
+
+  private BrokerLogin() {}
+
+  /** Returns the text of a client's properties file. */
+  public static String clientProperties(String password) {
+    return """
+        security.protocol=SASL_PLAINTEXT
+        sasl.mechanism=PLAIN
+        sasl.jaas.config=%s;
+        """
+        .formatted(login(password));
+  }
+
+  /** Returns lines for the end of server.properties, where they override earlier lines. */
+  static String brokerProperties(String password) {
+    return """
+        listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT
+        sasl.enabled.mechanisms=PLAIN
+        sasl.mechanism.inter.broker.protocol=PLAIN
+        sasl.mechanism.controller.protocol=PLAIN
+        listener.name.plaintext.plain.sasl.jaas.config=%1$s user_%2$s="%3$s";
+        listener.name.controller.plain.sasl.jaas.config=%1$s user_%2$s="%3$s";
+        """
+        .formatted(login(password), USER, password);
+  }
+
+  private static String login(String password) {
+    return "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\" password=\"%s\""
+        .formatted(USER, password);
+  }
+}
