@@ -124,6 +124,13 @@ class StackFaultsIT {
     stack.awaitQuery("SELECT count() FROM v_events", events);
   }
 
+  @Test
+  @Order(5)
+  void noPortServesAStranger() throws Exception {
+    stack.awaitAllUp();
+    new Stranger(stack).assertEveryPortRefuses();
+  }
+
   @Nested
   class Completeness extends CompletenessChecks {
     Completeness() {
