@@ -226,10 +226,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
         "clickhouse/config.xml",
         Map.of("port", port, "backups", backups.xml()),
         conf.resolve("config.xml"));
-    Template.write(
-        "clickhouse/workloads.sql",
-        Map.of("maxMemory", maxAnalystMemory()),
-        conf.resolve("workloads.sql"));
+    Template.write("clickhouse/workloads.sql", Map.of(), conf.resolve("workloads.sql"));
   }
 
   /** Returns the bytes for all queries of the analyst. Kafka and Flink share the machine. */

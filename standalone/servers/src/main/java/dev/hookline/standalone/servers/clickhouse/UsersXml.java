@@ -108,6 +108,9 @@ final class UsersXml {
     if (user.equals(EmbeddedClickHouse.ANALYST)) {
       values.append(element("workload", "default")); // see workloads.sql
       constraints.append(element("workload", "<const/>"));
+      String bytes = Long.toString(EmbeddedClickHouse.maxAnalystMemory());
+      values.append(element("max_memory_usage_for_user", bytes));
+      constraints.append(element("max_memory_usage_for_user", "<const/>"));
     }
     return values + element("constraints", constraints.toString());
   }

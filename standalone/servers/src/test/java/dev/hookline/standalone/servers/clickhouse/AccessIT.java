@@ -234,13 +234,13 @@ class AccessIT {
   }
 
   @Test
-  void onlyTheAnalystHasAMemoryLimitThatSurvivesAReset() {
-    String query =
-        "SELECT 1 SETTINGS reserve_memory = " + (EmbeddedClickHouse.maxAnalystMemory() + 1);
+  void onlyTheQueriesOfTheAnalystShareAMemoryLimit() {
+    String query = "SELECT getSetting('max_memory_usage_for_user')";
 
-    assertThat(analyst.error(query + ", max_memory_usage = DEFAULT, workload = DEFAULT"))
-        .contains("RESOURCE_LIMIT_EXCEEDED");
-    assertThat(List.of(job.ok(query), writer.ok(query), auditor.ok(query))).containsOnly("1");
+    assertThat(analyst.ok(query)).isEqualTo(Long.toString(EmbeddedClickHouse.maxAnalystMemory()));
+    assertThat(analyst.error("SELECT 1 SETTINGS max_memory_usage_for_user = 0"))
+        .contains(CONSTRAINT_VIOLATION);
+    assertThat(List.of(job.ok(query), writer.ok(query), auditor.ok(query))).containsOnly("0");
   }
 
   @Test

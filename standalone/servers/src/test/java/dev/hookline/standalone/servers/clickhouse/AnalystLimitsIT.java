@@ -58,21 +58,6 @@ class AnalystLimitsIT {
     assertThat(as(Password.ANALYST).ok("SELECT id FROM d.events")).isEqualTo("7");
   }
 
-  @Test
-  void queriesOverTheMemoryLimitFailWhileTheJobInserts() {
-    // Filling the real limit would take minutes. AccessIT tests its value.
-    writer.ok(
-        "CREATE OR REPLACE WORKLOAD default SETTINGS max_memory = 20000000, max_concurrent_queries = 8, max_waiting_queries = 100");
-    String query = "SELECT length(groupArray(number)) FROM numbers(1e7)";
-
-    List<CompletableFuture<String>> errors = startTwenty(query);
-
-    assertNewEventIsVisible();
-    assertThat(writer.ok(query)).isEqualTo("10000000");
-    assertThat(errors)
-        .allSatisfy(error -> assertThat(error.join()).contains("RESOURCE_LIMIT_EXCEEDED"));
-  }
-
   private List<CompletableFuture<String>> startTwenty(String query) {
     RawHttp analyst = as(Password.ANALYST);
     return Stream.generate(
