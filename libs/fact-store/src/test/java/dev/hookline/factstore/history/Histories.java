@@ -18,6 +18,7 @@ final class Histories {
     PayloadHistories.addTo(histories);
     GitLabHistories.addTo(histories);
     PagerDutyHistories.addTo(histories);
+    AlertmanagerHistories.addTo(histories);
     OwnershipHistories.addTo(histories);
     return histories.byName;
   }
