@@ -97,30 +97,36 @@ class CommitFetcherIT extends SmallOrganisation {
   }
 
   @Test
-  void aRoundDoesNotReadTheRepositoriesWithoutANewPush() throws IOException {
+  void aRoundDoesNotReadTheHistoryOfTheRepository() throws IOException {
     String history =
         """
-        INSERT INTO commits (org, source, repo_id, event_id, pushed_at)
-        SELECT {org:String}, 'gitea', 2, toString(cityHash64(number)), now() - number * 300 FROM numbers(300000)""";
-    // A merge would put the new rows into one part with the history.
-    tables.writer.execute(Sql.of("SYSTEM STOP MERGES commits"));
-    tables.writer.execute(Sql.of(history).bind("org", org));
+        INSERT INTO %s (org, source, repo_id, event_id, pushed_at)
+        SELECT {org:String}, 'gitea', 1, toString(cityHash64(number)), now() - number * 300 FROM numbers(300000)""";
+    List<String> tablesWithHistory = List.of("pushes", "commits");
+    for (String table : tablesWithHistory) {
+      // A merge would put the new rows into one part with the history.
+      tables.writer.execute(Sql.of("SYSTEM STOP MERGES " + table));
+      tables.writer.execute(Sql.of(history.formatted(table)).bind("org", org));
+    }
     api.fault = this::answer;
     try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
       CommitFetcher fetcher =
           fetcher(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()));
       fetcher.run();
       proxy.rowsRead();
-      receivePush("main", 1, 9, 8, daysAgo(1));
+      receivePush("main", 1, 9, 8, daysAgo(2));
+      receivePush("long", 0, 25, 10, daysAgo(1));
       tables.flush();
 
       fetcher.run();
 
-      assertThat(accepted).hasSize(1);
-      assertThat(proxy.rowsRead()).isBetween(1L, 100_000L);
+      assertThat(accepted).hasSize(2);
+      assertThat(proxy.rowsRead()).isBetween(1L, 10_000L);
     } finally {
-      tables.writer.execute(Sql.of("TRUNCATE TABLE commits"));
-      tables.writer.execute(Sql.of("SYSTEM START MERGES commits"));
+      for (String table : tablesWithHistory) {
+        tables.writer.execute(Sql.of("TRUNCATE TABLE " + table));
+        tables.writer.execute(Sql.of("SYSTEM START MERGES " + table));
+      }
     }
   }
 

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.factstore.PushWatcher;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.ApiFields;
 import dev.hookline.importer.api.GiteaApi;
@@ -28,8 +27,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Fetches all commits of each {@link IncompletePush} with their parents, and sends them through the
- * gateway as one event.
+ * Fetches all commits of each truncated or seemingly forced push with their parents, and sends them
+ * through the gateway as one event.
  *
  * <p>The stored event is the only state. After a kill, a push whose event is not stored yet is
  * fetched again under the same event id.
@@ -38,20 +37,18 @@ public final class CommitFetcher {
   /** A repository that cannot be read must not delay the others. */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(15);
 
+  private static final int MAX_PUSHES_PER_ROUND = 50;
+
   private record Pause(Instant until, String message) {}
 
   private final GiteaApi api;
   private final String org;
-  private final ClickHouseClient clickHouse;
   private final Consumer<OutgoingDelivery> gateway;
-  private final PushWatcher watcher;
+  private final RecentPushes recent;
   private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
 
-  /** The repositories that may have an incomplete push. */
-  private final Set<Long> pendingRepoIds = new HashSet<>();
-
   /** The pushes whose events the gateway has accepted, and ClickHouse does not have yet. */
-  private final Set<IncompletePush> inFlight = new HashSet<>();
+  private final Set<GiteaPush> inFlight = new HashSet<>();
 
   /**
    * Creates a fetcher without sending a request.
@@ -62,17 +59,20 @@ public final class CommitFetcher {
       GiteaApi api, String org, ClickHouseClient clickHouse, Consumer<OutgoingDelivery> gateway) {
     this.api = api;
     this.org = org;
-    this.clickHouse = clickHouse;
     this.gateway = gateway;
-    this.watcher = new PushWatcher(clickHouse, org, GiteaProvider.NAME);
+    this.recent = new RecentPushes(clickHouse, org);
   }
 
   /** Runs one round, newest push first. Without a new incomplete push it sends no request. */
   public void run() {
     pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));
-    List<IncompletePush> pushes = nextPushes();
+    List<GiteaPush> pushes =
+        recent.pollIncomplete().stream()
+            .filter(push -> !pausesByRepoId.containsKey(push.repoId()))
+            .limit(MAX_PUSHES_PER_ROUND)
+            .toList();
     inFlight.retainAll(pushes);
-    for (IncompletePush push : pushes) {
+    for (GiteaPush push : pushes) {
       if (inFlight.contains(push) || pausesByRepoId.containsKey(push.repoId())) {
         continue;
       }
@@ -93,31 +93,14 @@ public final class CommitFetcher {
     return pausesByRepoId.values().stream().map(Pause::message).toList();
   }
 
-  /** A repository stays pending until the events of all its incomplete pushes are stored. */
-  private List<IncompletePush> nextPushes() {
-    pendingRepoIds.addAll(watcher.poll());
-    Set<Long> repoIds = new HashSet<>(pendingRepoIds);
-    repoIds.removeAll(pausesByRepoId.keySet());
-    if (repoIds.isEmpty()) {
-      return List.of();
-    }
-    List<IncompletePush> pushes = IncompletePush.notFetched(clickHouse, org, repoIds);
-    if (pushes.size() < IncompletePush.MAX_PER_ROUND) {
-      pendingRepoIds.removeAll(repoIds);
-      pushes.forEach(push -> pendingRepoIds.add(push.repoId()));
-    }
-    return pushes;
-  }
-
   /** Returns the commits of a push, newest first; none if Gitea no longer has them. */
-  private List<JsonNode> readCommits(IncompletePush push) {
+  private List<JsonNode> readCommits(GiteaPush push) {
     JsonNode repository = api.get("/repositories/" + push.repoId());
     String excluded = push.beforeSha();
     long limit = Math.min(push.commitCount(), Limits.MAX_COMMITS);
     if (push.isCountCapped()) {
       // The default branch may contain the new branch by now.
-      excluded =
-          push.defaultTip(clickHouse, org).orElse(repository.path("default_branch").asText());
+      excluded = recent.defaultTipAt(push).orElse(repository.path("default_branch").asText());
       limit = Limits.MAX_COMMITS;
     }
     try {
@@ -132,7 +115,7 @@ public final class CommitFetcher {
     }
   }
 
-  private void send(IncompletePush push, List<JsonNode> fetched) {
+  private void send(GiteaPush push, List<JsonNode> fetched) {
     List<ObjectNode> commits = new ArrayList<>();
     for (JsonNode commit : fetched) {
       ChangedPaths paths = new ChangedPaths(fetched.size());

@@ -1,0 +1,150 @@
+package dev.hookline.importer.gitea;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.factstore.InsertWatcher;
+import dev.hookline.model.Push;
+import dev.hookline.provider.github.GitHubCommitParents;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gitea's pushes of the last 7 days, with the commits that they list. They are kept in memory,
+ * because their tables are not sorted by time: a query for 7 days reads the whole history.
+ */
+final class RecentPushes {
+  private static final Duration WINDOW = Duration.ofDays(7);
+
+  private static final String NEW_PUSHES =
+      """
+      SELECT repo_id, event_id, ref, on_default_branch, toUnixTimestamp64Milli(pushed_at), before_sha, after_sha, commit_count
+      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+          AND NOT is_tag AND NOT deleted""";
+  private static final String NEW_COMMITS =
+      """
+      SELECT event_id, position, sha, toUnixTimestamp64Milli(authored_at), toUnixTimestamp64Milli(pushed_at)
+      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+          AND NOT startsWith(event_id, {prefix:String})""";
+  private static final String FETCHED =
+      """
+      SELECT substring(event_id, length({prefix:String}) + 1) FROM normalized_events
+      WHERE org = {org:String} AND source = 'gitea' AND event_type = {type:String}
+          AND received_at > now() - INTERVAL 8 DAY""";
+
+  private record CommitKey(String eventId, long position) {}
+
+  private record ListedCommit(String sha, Instant authoredAt, Instant pushedAt) {}
+
+  private final ClickHouseClient clickHouse;
+  private final Map<String, String> parameters;
+  private final InsertWatcher pushInserts;
+  private final InsertWatcher commitInserts;
+  private final Map<String, GiteaPush> pushesByEventId = new HashMap<>();
+  private final Map<CommitKey, ListedCommit> commits = new HashMap<>();
+
+  /** The event ids of the pushes whose fetched commits are stored. */
+  private final Set<String> fetched = new HashSet<>();
+
+  RecentPushes(ClickHouseClient clickHouse, String org) {
+    this.clickHouse = clickHouse;
+    parameters = Map.of("org", org, "prefix", Push.FETCHED_COMMITS_PREFIX);
+    pushInserts = new InsertWatcher(clickHouse, "pushes");
+    commitInserts = new InsertWatcher(clickHouse, "commits");
+  }
+
+  /** Reads the new rows. Returns the incomplete pushes without fetched commits, newest first. */
+  List<GiteaPush> pollIncomplete() {
+    pushInserts.poll(NEW_PUSHES, parameters, this::clearPushes, this::addPush);
+    commitInserts.poll(NEW_COMMITS, parameters, commits::clear, this::addCommit);
+    Instant oldest = Instant.now().minus(WINDOW);
+    pushesByEventId.values().removeIf(push -> push.pushedAt().isBefore(oldest));
+    commits.values().removeIf(commit -> commit.pushedAt().isBefore(oldest));
+    fetched.retainAll(pushesByEventId.keySet());
+    if (incomplete().isEmpty()) {
+      return List.of();
+    }
+    Sql stored = Sql.of(FETCHED).bindAll(parameters).bind("type", GitHubCommitParents.EVENT_TYPE);
+    fetched.addAll(clickHouse.strings(stored));
+    return incomplete();
+  }
+
+  /**
+   * Returns the tip of the default branch at the time of a push. The last earlier push to that
+   * branch gives it, or else the first later push. It is empty if neither is recent.
+   */
+  Optional<String> defaultTipAt(GiteaPush push) {
+    List<GiteaPush> toDefaultBranch =
+        pushesByEventId.values().stream()
+            .filter(other -> other.repoId() == push.repoId() && other.onDefaultBranch())
+            .sorted(Comparator.comparing(GiteaPush::pushedAt))
+            .toList();
+    String tip = toDefaultBranch.isEmpty() ? "" : toDefaultBranch.get(0).beforeSha();
+    for (GiteaPush other : toDefaultBranch) {
+      if (other.pushedAt().isBefore(push.pushedAt())) {
+        tip = other.afterSha();
+      }
+    }
+    return Optional.of(tip).filter(sha -> !sha.isEmpty());
+  }
+
+  private List<GiteaPush> incomplete() {
+    Map<String, Instant> authoredAtBySha = new HashMap<>();
+    commits.values().forEach(commit -> authoredAtBySha.put(commit.sha(), commit.authoredAt()));
+    return pushesByEventId.values().stream()
+        .filter(push -> push.commitCount() > 0 && !fetched.contains(push.eventId()))
+        .filter(push -> isTruncated(push) || looksForced(push, authoredAtBySha))
+        .sorted(Comparator.comparing(GiteaPush::pushedAt).reversed())
+        .toList();
+  }
+
+  private boolean isTruncated(GiteaPush push) {
+    return push.commitCount() > 1
+        && !commits.containsKey(new CommitKey(push.eventId(), push.commitCount()));
+  }
+
+  /**
+   * A push looks forced if it ends with an older commit than it follows. An ordinary {@code git
+   * pull --rebase} causes that, and only the parents tell the two apart.
+   */
+  private static boolean looksForced(GiteaPush push, Map<String, Instant> authoredAtBySha) {
+    Instant tip = authoredAtBySha.get(push.afterSha());
+    Instant previous = authoredAtBySha.get(push.beforeSha());
+    return tip != null && previous != null && tip.isBefore(previous);
+  }
+
+  private void clearPushes() {
+    pushesByEventId.clear();
+    fetched.clear();
+  }
+
+  private void addPush(JsonNode row) {
+    GiteaPush push =
+        new GiteaPush(
+            row.get(0).asLong(),
+            row.get(1).asText(),
+            row.get(2).asText(),
+            row.get(3).asBoolean(),
+            Instant.ofEpochMilli(row.get(4).asLong()),
+            row.get(5).asText(),
+            row.get(6).asText(),
+            row.get(7).asLong());
+    pushesByEventId.put(push.eventId(), push);
+  }
+
+  private void addCommit(JsonNode row) {
+    commits.put(
+        new CommitKey(row.get(0).asText(), row.get(1).asLong()),
+        new ListedCommit(
+            row.get(2).asText(),
+            Instant.ofEpochMilli(row.get(3).asLong()),
+            Instant.ofEpochMilli(row.get(4).asLong())));
+  }
+}
