@@ -129,7 +129,8 @@ final class ConnectionTasks implements PeriodicTask {
       runners.add(
           new TaskRunner(
               "import-gitlab-" + key.org(),
-              () -> new ExclusiveTask(lock, importTask(key, webhook)),
+              () ->
+                  new ExclusiveTask(lock, config.reconcile().interval(), importTask(key, webhook)),
               ImportTask.POLL_INTERVAL,
               Duration.ZERO));
     }
@@ -140,6 +141,7 @@ final class ConnectionTasks implements PeriodicTask {
               () ->
                   new ExclusiveTask(
                       lock,
+                      config.reconcile().interval(),
                       ReconcileTask.ofGitLab(
                           config, key.org(), gitlab.get(), webhook.secrets().get(0), job)),
               config.reconcile().interval(),

@@ -81,6 +81,10 @@ final class ConnectGiteaCommand extends ConnectSecretCommand {
     } catch (ApiException | SettingException e) {
       throw HooklineException.error(e.getMessage() + "; " + advice, e);
     }
+    connection
+        .terminal()
+        .print(
+            "Gitea accepts the token. The worker will fetch the commits that a push leaves out.");
     if (!connection.local()) {
       connection
           .terminal()

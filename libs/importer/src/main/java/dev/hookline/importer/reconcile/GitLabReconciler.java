@@ -91,7 +91,7 @@ public final class GitLabReconciler {
     reportUnrecovered(log, keptFrom);
     if (hook.disabled()) {
       problems.add(
-          "GitLab has disabled %s; send a test request in its settings, then run 'hookline import gitlab'"
+          "GitLab has disabled %s; send a test request in its settings. After 7 days, 'hookline import gitlab' fills the gap"
               .formatted(hook.path()));
       return;
     }
@@ -103,7 +103,7 @@ public final class GitLabReconciler {
     if (gap.isPresent() && gap.get().end().getEpochSecond() > from.getEpochSecond()) {
       from = gap.get().end().truncatedTo(ChronoUnit.SECONDS);
       problems.add(
-          "hook %s may lack events before %s, because %s; run 'hookline import gitlab'"
+          "hook %s may lack events before %s, because %s; 7 days after that time, run 'hookline import gitlab'"
               .formatted(hook.name(), from, gap.get().reason()));
     }
     if (from.isBefore(until)) {
