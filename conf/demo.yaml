@@ -1,5 +1,5 @@
 # The gateway's settings for the demo. It listens on loopback only. Its secrets are public unless the
-# environment overrides them. Copy this file to add your own organisations.
+# environment overrides them, so the local stack replaces them. Copy this file to add your own organisations.
 listen: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_GATEWAY_PORT:-8080}"
 admin: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_ADMIN_PORT:-8081}"
 kafka:

@@ -58,13 +58,11 @@ record Connection(
     }
     boolean local = option.given(context).isEmpty();
     if (local
-        && CliPlugin.all().stream().anyMatch(plugin -> plugin.localJob(context).isPresent())) {
-      ConnectionStore.in(context.home()).replaceDemoSecrets();
-      if (LocalInstallation.find(context).filter(up -> up.phase().equals("ready")).isEmpty()
-          && HooklineMain.run(context, "up", "--detach") == ExitCode.ERROR) {
-        throw HooklineException.error(
-            "the stack did not start; fix the error above, then run 'hookline connect' again");
-      }
+        && CliPlugin.all().stream().anyMatch(plugin -> plugin.localJob(context).isPresent())
+        && LocalInstallation.find(context).filter(up -> up.phase().equals("ready")).isEmpty()
+        && HooklineMain.run(context, "up", "--detach") == ExitCode.ERROR) {
+      throw HooklineException.error(
+          "the stack did not start; fix the error above, then run 'hookline connect' again");
     }
     Installation installation = option.load(context);
     // The local stack must not load the connections of another installation.

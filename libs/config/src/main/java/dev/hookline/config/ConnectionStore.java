@@ -120,7 +120,7 @@ public record ConnectionStore(Path directory) {
     writeFile(file(key, "yaml"), sections);
   }
 
-  /** Returns the secret that replaces the demo's public secrets; empty if nothing was connected. */
+  /** Returns the secret that replaces the demo's public secrets; empty until it is generated. */
   public Optional<Secret> demoSecret() {
     Path file = directory.resolve(DEMO_SECRET);
     return Files.exists(file)

@@ -179,6 +179,7 @@ public final class StackSettings {
       ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
     }
     credentials().prepare();
+    ConnectionStore.in(context.home()).replaceDemoSecrets();
     redisUnavailableReason = RedisServer.unavailableReason(progress);
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());

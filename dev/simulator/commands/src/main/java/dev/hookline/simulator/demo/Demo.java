@@ -13,6 +13,7 @@ import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.Secret;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.reports.setup.CatalogDocument;
@@ -106,7 +107,8 @@ public final class Demo {
       figures.show(terminal);
       DemoText.nextCommands(terminal, exit);
       if (!exit) {
-        DemoText.addresses(terminal, installation);
+        String secret = installation.webhookSecret(ORG, "github", context.environment());
+        DemoText.addresses(terminal, installation, new Secret(secret));
       }
       conclude(report);
       DemoText.invitation(terminal);

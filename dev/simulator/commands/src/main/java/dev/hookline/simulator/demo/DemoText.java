@@ -86,21 +86,20 @@ final class DemoText {
   }
 
   /** Prints where a stack that stays up is reached. */
-  static void addresses(Terminal terminal, Installation installation) {
+  static void addresses(Terminal terminal, Installation installation, Secret gitHubSecret) {
     installation
         .console()
         .ifPresent(page -> terminal.print("web page    " + page + "   <- open this"));
     terminal.print("gateway     " + installation.gateway());
     terminal.print("metrics     " + installation.admin() + "/metrics");
     terminal.print("clickhouse  " + installation.clickhouse().url());
-    terminal.print("try         " + curlPing(installation.gateway().toString()));
+    terminal.print("try         " + curlPing(installation.gateway().toString(), gitHubSecret));
     terminal.print("");
   }
 
-  /** Returns a curl command that sends a ping, signed with the demo's public secret. */
-  private static String curlPing(String gateway) {
-    String signature =
-        HubSignature.sign(PING_BODY.getBytes(UTF_8), new Secret("demo-github-secret"));
+  /** Returns a curl command that sends a signed ping. */
+  private static String curlPing(String gateway, Secret secret) {
+    String signature = HubSignature.sign(PING_BODY.getBytes(UTF_8), secret);
     return ("curl -i %s/webhooks/github/acme -H 'Content-Type: application/json' -H 'X-GitHub-Event: ping'"
             + " -H 'X-GitHub-Delivery: %s' -H 'X-Hub-Signature-256: %s' -d '%s'")
         .formatted(gateway, UUID.randomUUID(), signature, PING_BODY);

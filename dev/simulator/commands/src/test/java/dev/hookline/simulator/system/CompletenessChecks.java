@@ -74,7 +74,7 @@ abstract class CompletenessChecks {
     GatewaySender gateway =
         new GatewaySender(
             target.gateway(),
-            new Secret("demo-github-secret"),
+            new Secret(target.webhookSecret("acme", "github", Map.of())),
             Sleeper.SYSTEM,
             System.out::println);
     for (int i = 0; i < webhooks.size(); i++) {

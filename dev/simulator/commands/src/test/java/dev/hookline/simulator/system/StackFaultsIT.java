@@ -128,7 +128,9 @@ class StackFaultsIT {
   @Order(5)
   void noPortServesAStranger() throws Exception {
     stack.awaitAllUp();
-    new Stranger(stack).assertEveryPortRefuses();
+    Stranger stranger = new Stranger(stack);
+    stranger.assertEveryPortRefuses();
+    stranger.assertPublicSecretIsRefused();
   }
 
   @Nested

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.config.Secret;
 import dev.hookline.config.StackCredentials;
+import dev.hookline.provider.HubSignature;
 import dev.hookline.standalone.supervisor.Home;
 import java.io.IOException;
 import java.net.Socket;
@@ -59,6 +61,13 @@ final class Stranger {
         }
       }
     }
+  }
+
+  void assertPublicSecretIsRefused() throws IOException {
+    String signature = HubSignature.sign(new byte[0], new Secret("demo-github-secret"));
+    String header = "X-Hub-Signature-256: " + signature + "\r\n";
+    assertThat(status(installation.gateway().getPort(), "POST /webhooks/github/acme", header))
+        .isEqualTo(401);
   }
 
   void assertSecretsAreHidden() throws IOException {
@@ -128,10 +137,12 @@ final class Stranger {
     }
   }
 
-  private static int status(int port, String methodAndPath) throws IOException {
+  private static int status(int port, String methodAndPath, String... headerLines)
+      throws IOException {
     String request =
         methodAndPath
             + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n"
+            + String.join("", headerLines)
             + "X-GitHub-Event: ping\r\nX-GitHub-Delivery: 1\r\nContent-Length: 0\r\n\r\n";
     String response = exchange(port, request.getBytes(ISO_8859_1), "HTTP/1.1 200".length());
     return Integer.parseInt(response.substring("HTTP/1.1 ".length()));
