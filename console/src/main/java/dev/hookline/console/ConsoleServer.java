@@ -14,6 +14,7 @@ import dev.hookline.reports.setup.ConfiguredSources;
 import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
+import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.staticfiles.Location;
@@ -118,12 +119,21 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void addReadApi(JavalinConfig javalin) {
+    javalin.routes.before(
+        "/api/v1/*", request -> request.queryParamMap().forEach(ConsoleServer::requireOneValue));
     addCached(javalin, "v1/openapi.json", (panels, parameters) -> ReadOperation.openApi());
     for (ReadOperation operation : ReadOperation.values()) {
       addCached(
           javalin,
           "v1/" + operation.id(),
           (panels, parameters) -> operation.answer(clickhouse, parameters));
+    }
+  }
+
+  /** Javalin drops a value that it cannot decode. A dropped filter would give wrong numbers. */
+  private static void requireOneValue(String name, List<String> values) {
+    if (values.size() != 1) {
+      throw new BadRequestResponse(name + " must be given once, with a URL-encoded value");
     }
   }
 

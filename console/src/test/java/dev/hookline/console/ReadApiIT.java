@@ -134,7 +134,13 @@ class ReadApiIT {
   @Test
   void aMisspeltOrMissingParameterIsRejected() throws IOException {
     for (String request :
-        List.of("dora?servce=web", "dora?org=tracd", "findings?from=7d", "where")) {
+        List.of(
+            "dora?servce=web",
+            "dora?org=tracd",
+            "findings?from=7d",
+            "where",
+            "dora?service=100%",
+            "dora?service=api&service=web")) {
       assertThat(RawHttp.get(port, "/api/v1/" + request, HOST, BEARER))
           .as(request)
           .startsWith("400");
