@@ -32,6 +32,9 @@ public enum Password {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int RANDOM_BYTES = 24;
 
+  /** The console does not start with a shorter secret, so a shorter secret must not be stored. */
+  private static final int MIN_CONSOLE_LENGTH = 16;
+
   /**
    * Makes the stack's directory private, stores the passwords that the environment sets, and
    * generates the missing ones. The caller must hold the stack's lock.
@@ -112,6 +115,12 @@ public enum Password {
         || configured.chars().anyMatch(Character::isISOControl)) {
       throw new StandaloneException(
           variable() + " has a control character, or a space at its start or end: remove it");
+    }
+    boolean isShort = !configured.isEmpty() && configured.length() < MIN_CONSOLE_LENGTH;
+    if (isShort && (this == CONSOLE || this == READ_TOKEN)) {
+      throw new StandaloneException(
+          "%s must have at least %d characters: choose a longer value, or unset it"
+              .formatted(variable(), MIN_CONSOLE_LENGTH));
     }
     return configured;
   }

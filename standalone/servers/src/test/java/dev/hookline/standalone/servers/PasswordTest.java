@@ -76,6 +76,15 @@ class PasswordTest {
         .hasMessageNotContaining(value);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"HOOKLINE_CONSOLE_PASSWORD", "HOOKLINE_READ_TOKEN"})
+  void doesNotStoreASecretThatTheConsoleRejects(String variable) {
+    List<String> first = start(Map.of());
+    assertThatThrownBy(() -> start(Map.of(variable, "x".repeat(15))))
+        .hasMessageContaining(variable);
+    assertThat(start(Map.of())).isEqualTo(first);
+  }
+
   @Test
   void leavesASharedDirectoryAlone() throws IOException {
     Files.setAttribute(Files.createDirectory(home()), "unix:mode", Integer.parseInt("1777", 8));

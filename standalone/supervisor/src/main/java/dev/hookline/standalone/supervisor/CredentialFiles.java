@@ -18,15 +18,17 @@ import java.util.List;
 record CredentialFiles(Path directory) {
   private static final Duration KEYTOOL_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Creates the missing files. The caller must hold the lock of a private home. */
+  /** Creates the missing or damaged files. The caller must hold the lock of a private home. */
   void prepare() {
     for (Path file : List.of(forHttp().adminToken(), kafkaPasswordFile())) {
-      if (!Files.exists(file)) {
+      if (file.toFile().length() == 0) {
         PrivateFile.write(file, Password.generate());
       }
     }
     PrivateFile.write(kafkaProperties(), BrokerLogin.clientProperties(kafkaPassword()));
-    if (!Files.exists(forHttp().flinkKeyStore())) {
+    try {
+      forHttp().flinkTls();
+    } catch (IOException missingOrDamaged) {
       generateKeyStore();
     }
   }
