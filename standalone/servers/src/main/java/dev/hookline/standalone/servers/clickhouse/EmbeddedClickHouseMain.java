@@ -17,10 +17,19 @@ import java.util.stream.Stream;
  *
  * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
  * first file runs {@code conf/workloads.sql}, if that exists, and starts the HTTP listener. The
- * second is a pipe, which stays open until SIGTERM.
+ * library continues after a failed statement, but exits if a file is missing. So the first file
+ * ends by creating the second. The third is a pipe, which stays open until SIGTERM.
  */
 public final class EmbeddedClickHouseMain {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
+  private static final NativeLibrary LIBC = NativeLibrary.getInstance("c");
+  private static final int STDIN = 0;
+  private static final int STDOUT = 1;
+  private static final int O_RDWR = 0x2;
+  private static final int O_NOCTTY = 0x100;
+
+  /** Only the owner may read new files. The folder for backups may be open to all users. */
+  private static final int UMASK = 0b000_111_111;
 
   /** The library lets these functions open any file, whatever the user's grants. */
   private static final List<String> DISABLED_FUNCTIONS =
@@ -47,17 +56,28 @@ public final class EmbeddedClickHouseMain {
   public static void main(String[] arguments) throws IOException {
     Path conf = Path.of(arguments[1], "conf");
     Path data = Path.of(arguments[1], "data");
+    LIBC.getFunction("umask").invokeInt(new Object[] {UMASK});
+    attachTerminal();
     disableFunctions(data);
     Path workloads = conf.resolve("workloads.sql");
     String setup = Files.exists(workloads) ? Files.readString(workloads) : "";
-    Path start = Files.writeString(conf.resolve("start.sql"), setup + "SYSTEM START LISTEN HTTP");
+    Path started = data.resolve("started.sql");
+    Files.deleteIfExists(started);
+    String listen = "SYSTEM START LISTEN HTTP; SELECT 'SELECT 1' INTO OUTFILE '%s' FORMAT TSV";
+    Path start = Files.writeString(conf.resolve("start.sql"), setup + listen.formatted(started));
     String[] commandLine = {
       "clickhouse",
       "--config-file=" + conf.resolve("config.xml"),
       "--path=" + data,
+      "--interactive",
+      "--history_file=" + data.resolve("history"),
+      "--disable_suggestion",
+      "--progress=off",
+      "--progress-table=off",
       "--logger.console",
       "--log-level=warning",
       "--queries-file=" + start,
+      "--queries-file=" + started,
       "--queries-file=" + pipeClosedAtShutdown()
     };
 
@@ -79,6 +99,22 @@ public final class EmbeddedClickHouseMain {
       System.err.println(error);
     }
     Runtime.getRuntime().halt(stopping ? 0 : 1);
+  }
+
+  /**
+   * Gives the library a terminal, which {@code --interactive} needs. In any other mode, a client
+   * that breaks its connection aborts the process (ClickHouse's issue 115666).
+   */
+  private static void attachTerminal() {
+    if (!redirect(STDIN, "/dev/ptmx")) {
+      System.err.println("Cannot open /dev/ptmx: a broken connection can restart ClickHouse.");
+    }
+    redirect(STDOUT, "/dev/null"); // the greeting and the prompt; the log is on stderr
+  }
+
+  private static boolean redirect(int descriptor, String device) {
+    int opened = LIBC.getFunction("open").invokeInt(new Object[] {device, O_RDWR | O_NOCTTY});
+    return LIBC.getFunction("dup2").invokeInt(new Object[] {opened, descriptor}) >= 0;
   }
 
   private static boolean enterSandbox(Path conf, Path data, BackupAccess backups)
@@ -121,16 +157,17 @@ public final class EmbeddedClickHouseMain {
 
   /** Returns the path of the pipe's reading end. */
   private static String pipeClosedAtShutdown() throws IOException {
-    NativeLibrary libc = NativeLibrary.getInstance("c");
     int[] ends = new int[2];
-    if (libc.getFunction("pipe").invokeInt(new Object[] {ends}) != 0) {
+    if (LIBC.getFunction("pipe").invokeInt(new Object[] {ends}) != 0) {
       throw new IOException("cannot create a pipe");
     }
     Thread engine = Thread.currentThread(); // halts the JVM when the engine has stopped
     Runnable stop =
         () -> {
           stopping = true;
-          libc.getFunction("close").invokeInt(new Object[] {ends[1]});
+          // After the last file, the library reads stdin to its end.
+          LIBC.getFunction("dup2").invokeInt(new Object[] {ends[0], STDIN});
+          LIBC.getFunction("close").invokeInt(new Object[] {ends[1]});
           try {
             TimeUnit.SECONDS.timedJoin(engine, SHUTDOWN_TIMEOUT_SECONDS);
             System.err.println("ClickHouse did not stop in " + SHUTDOWN_TIMEOUT_SECONDS + " s.");

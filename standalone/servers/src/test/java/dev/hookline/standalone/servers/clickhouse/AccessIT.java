@@ -295,6 +295,14 @@ class AccessIT {
   }
 
   @Test
+  void onlyTheOwnerReadsABackup() throws IOException {
+    Path backup = Path.of(server.backupLocation(), "notes");
+    writer.ok("BACKUP TABLE hookline.notes TO File('" + backup + "')");
+    assertThat(Files.getPosixFilePermissions(backup))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
   void keepsPasswordsOutOfFilesAndOutOfTheProcess() throws IOException {
     Path directory = home.resolve("clickhouse");
     Path process = Path.of("/proc", Long.toString(server.pid()));

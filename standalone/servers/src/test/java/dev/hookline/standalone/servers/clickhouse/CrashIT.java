@@ -7,6 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -131,6 +135,32 @@ class CrashIT {
     server.close();
     try {
       assertThat(directory.resolve("data/status")).as("the engine's lock file").doesNotExist();
+    } finally {
+      server.restart();
+    }
+  }
+
+  @Test
+  void survivesClientsThatBreakTheirConnections() throws IOException {
+    for (int i = 0; i < 50; i++) {
+      try (Socket client = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
+        client.setSoLinger(i % 2 == 0, 0); // every second client resets the connection
+        client.getOutputStream().write("GET /".getBytes(StandardCharsets.UTF_8));
+      }
+      assertThat(writer.ok("SELECT 1")).isEqualTo("1");
+    }
+    // An abort takes a moment.
+    assertThat(writer.ok("SELECT sleep(1)")).isEqualTo("0");
+  }
+
+  @Test
+  @Tag("long")
+  void exitsIfItCannotListen() throws IOException {
+    server.kill();
+    try (var other = new ServerSocket(server.port(), 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(server::restart)
+          .hasMessageContainingAll(
+              "ended with exit code 1", "already in use: 127.0.0.1:" + other.getLocalPort());
     } finally {
       server.restart();
     }
