@@ -81,9 +81,12 @@ public final class LoopbackPort {
     }
   }
 
-  private static int ephemeralLow() {
+  /** The lowest port that the kernel uses for outgoing connections. */
+  static int ephemeralLow() {
     try {
-      return Integer.parseInt(Files.readString(EPHEMERAL_RANGE).trim().split("\\s+", 2)[0]);
+      // The kernel answers only the first read, in which Files.readString asks for a single byte.
+      String range = String.join(" ", Files.readAllLines(EPHEMERAL_RANGE));
+      return Integer.parseInt(range.trim().split("\\s+", 2)[0]);
     } catch (IOException | NumberFormatException e) {
       return DEFAULT_EPHEMERAL_LOW; // not Linux, or not readable
     }
