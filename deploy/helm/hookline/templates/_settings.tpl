@@ -91,6 +91,8 @@ redis:
 listen: 0.0.0.0:8084
 flink: http://{{ .Release.Name }}-jobmanager:8081
 rules: {{ empty .Values.worker.rules | ternary "/opt/hookline/rules" "/etc/hookline-rules" }}
+imports:
+  gateway: http://{{ .Release.Name }}-gateway:8080
 destinations:
   team: {template: slack}
   digest: {template: slack, concurrency: 1}

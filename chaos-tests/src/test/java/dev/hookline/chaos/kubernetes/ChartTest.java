@@ -104,6 +104,13 @@ class ChartTest {
   }
 
   @Test
+  void theWorkerSendsToTheGatewaysService() throws IOException {
+    Pod pod = pod(render(), "Deployment/hookline-worker");
+    WorkerConfig worker = WorkerConfig.load(pod.files.resolve("worker.yaml"), pod.environment);
+    assertThat(worker.imports().gateway()).hasToString("http://hookline-gateway:8080");
+  }
+
+  @Test
   void theConsolesServiceLeadsToItsSidecar() {
     JsonNode service = render(EVERY_OPTION).get("Service/hookline-console");
     assertThat(service.findValuesAsText("port")).containsExactly("8083", "4180");

@@ -109,6 +109,14 @@ class ComposeFileTest {
         .isEqualTo(names("\\$\\{(HOOKLINE_\\w+)", COMPOSE + text(HOST_PORTS)));
   }
 
+  @Test
+  void theWorkerGetsEverySecretOfItsSettings() {
+    Map<String, Map<String, Map<String, Map<String, String>>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    assertThat(file.get("services").get("worker").get("environment").keySet())
+        .containsAll(names("(HOOKLINE_\\w+_(SECRET|PASSWORD|AUTH)):", text("conf/worker.yaml")));
+  }
+
   private static Set<String> names(String regex, String text) {
     Set<String> names = new TreeSet<>();
     Pattern.compile(regex).matcher(text).results().forEach(found -> names.add(found.group(1)));
