@@ -1,6 +1,5 @@
 package dev.hookline.facts.history;
 
-import dev.hookline.facts.TestObjects;
 import dev.hookline.model.Account;
 import dev.hookline.model.Commit;
 import dev.hookline.model.DeploymentReport;
@@ -25,13 +24,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 
 /**
  * Makes objects from so few hashes, names and times that they often collide and contradict each
  * other. The seed also decides how orderly the history is.
  */
-final class TangledHistory {
+final class TangledHistory extends TangledValues {
 
   private static final List<String> CATALOGS =
       List.of(
@@ -63,24 +61,11 @@ final class TangledHistory {
   private final Map<String, ModelObject> objects = new LinkedHashMap<>();
 
   private final Map<String, String> tips = new HashMap<>();
-  private final Random random;
   private final String catalog;
-  private final String source;
-  private final int hashes;
-
-  /** One choice in so many contradicts the earlier events. */
-  private final int oddity;
-
-  private Instant now = Instant.parse("2026-03-02T00:00:00Z");
-  private int events;
-  private int commits;
 
   TangledHistory(long seed) {
-    random = new Random(seed * 0x9E3779B97F4A7C15L);
+    super(seed);
     catalog = CATALOGS.get((int) (seed % CATALOGS.size()));
-    source = pick("github", "gitlab");
-    hashes = pick(8, 15, 60);
-    oddity = pick(2, 6, 30);
     objects.put("shop", new Repository(from(source), SHOP, "acme/shop", pick("main", "main", "")));
     objects.put("fleet", new Repository(from(source), FLEET, "acme/fleet", "main"));
     if (oneIn(4)) {
@@ -359,76 +344,10 @@ final class TangledHistory {
             oneIn(8)));
   }
 
-  private String message() {
-    String subject = pick("Add search", "Fix cart", "Tidy up");
-    return switch (random.nextInt(14)) {
-      case 0 -> "Merge branch 'topic'";
-      case 1, 2 -> subject + " (#" + number() + ")";
-      case 3, 4 -> subject + "\n\n(cherry picked from commit " + mayAbbreviate(oldHash()) + ")";
-      case 5 -> "Revert \"" + subject + "\"";
-      case 6 -> "Undo\n\nThis reverts commit " + mayAbbreviate(oldHash()) + ".";
-      case 7 -> "Undo\n\nReverts #" + number();
-      case 8 -> "Deploy " + oldHash();
-      case 9 -> pick("SHOP-1 ", "OPS-2 ") + subject;
-      default -> subject;
-    };
-  }
-
   private String deployedHash(long repoId) {
     return mayAbbreviate(
         oneIn(oddity)
             ? pick("", oldHash(), hash(commits + 1))
             : tips.getOrDefault(repoId + branch(), ""));
-  }
-
-  private String mayAbbreviate(String sha) {
-    return oneIn(5) && !sha.isEmpty() ? sha.substring(0, 7) : sha;
-  }
-
-  private String newHash() {
-    return hash(++commits);
-  }
-
-  private String oldHash() {
-    return hash(Math.max(0, commits - random.nextInt(8)));
-  }
-
-  /** Of each three hashes, two have the same abbreviation. */
-  private String hash(int commit) {
-    return "a%06x%033x".formatted(commit % hashes * 2 / 3, commit % hashes);
-  }
-
-  private Instant time() {
-    return oneIn(oddity) ? now.minusSeconds(pick(60, 600, 10_000, 900_000)) : now;
-  }
-
-  private String branch() {
-    return oneIn(2) ? "main" : pick("develop", "release-1", "topic", "topic", "hotfix/a");
-  }
-
-  private String environment() {
-    return pick("production", "production", "production", "prod-eu", "staging");
-  }
-
-  private String account() {
-    return pick("ada", "bo", "cy");
-  }
-
-  private long number() {
-    return 1L + random.nextInt(8);
-  }
-
-  private Origin from(String provider) {
-    events++;
-    return new Origin(TestObjects.ORG, provider, random.nextInt(10) + "-" + events, events);
-  }
-
-  private boolean oneIn(int count) {
-    return random.nextInt(count) == 0;
-  }
-
-  @SafeVarargs
-  private <T> T pick(T... values) {
-    return values[random.nextInt(values.length)];
   }
 }
