@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Records a release for {@link UpgradeIT}. Only {@code dev/releases/freeze} runs it. */
 class ReleaseRecorder {
 
-  /** The local stack, on which the savepoint is restored, has 2. */
+  /** The local stack, on which the savepoint is restored, has 1. */
   static final int PARALLELISM = 3;
 
   /** The bodies of the alerts in the outbox, in the order in which they must be sent. */
@@ -83,7 +83,8 @@ class ReleaseRecorder {
         home.resolve("conf/job.yaml"),
         "\nkafka:\n",
         "\nkafka:\n  retention: " + RETENTION.toDays() + "d\n");
-    try (RunningStack stack = new RunningStack(home, RunningStack.CLASS_PATH, Map.of())) {
+    Map<String, String> enoughSlots = Map.of("HOOKLINE_TASK_MANAGERS", "2");
+    try (RunningStack stack = new RunningStack(home, RunningStack.CLASS_PATH, enoughSlots)) {
       keepRecords(stack);
       CommandRun catalog =
           stack.run("catalog", "apply", home.resolve("conf/demo-catalog.yaml").toString());
@@ -154,7 +155,10 @@ class ReleaseRecorder {
   private static void restartWithoutCheckpoints(RunningStack stack) throws Exception {
     new LocalJob(stack.home).stop();
     Path config = stack.home.directory().resolve("flink/conf/config.yaml");
-    replace(config, "    interval: 1 s\n", "    interval: 1000 h\n    data-inline-threshold: 0\n");
+    replace(
+        config,
+        "incremental: true\n    interval: 1 s\n",
+        "incremental: true\n    interval: 1000 h\n    data-inline-threshold: 0\n");
     replace(config, "\n  default: 2\n", "\n  default: " + PARALLELISM + "\n");
     Files.delete(stack.home.directory().resolve("job-stopped"));
     await("the supervisor to restart the job")
