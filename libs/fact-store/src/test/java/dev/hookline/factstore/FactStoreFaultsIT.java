@@ -5,12 +5,41 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.model.Tag;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class FactStoreFaultsIT extends FactStoreFixture {
+
+  @Test
+  void aWrongFactIsFoundAndRepaired() {
+    run("ALTER TABLE fact_issues UPDATE title = 'wrong' WHERE id = 1 SETTINGS mutations_sync = 2");
+    assertThat(FactStore.differences(writer))
+        .containsExactly(
+            new FactStore.Mismatch(new Scope("acme", "issues/github/7"), "fact_issues", 1));
+    store.update();
+
+    assertThat(run(TITLES)).containsExactly("first");
+  }
+
+  @Test
+  void aScopeThatDoesNotFitTheHeapIsReportedAndStopsNoOther() {
+    issues("9", 10_000, true);
+    insert(issue(1, 7, "second"));
+
+    Map<Scope, String> errors =
+        new FactStore(writer, new FactStore.Limits(2 << 20, 5_000), step -> {}).catchUp();
+
+    assertThat(errors).containsOnlyKeys(new Scope("acme", "issues/github/9"));
+    assertThat(run("SELECT error FROM fact_scopes FINAL WHERE state = 'failed'"))
+        .singleElement()
+        .asString()
+        .contains("more than 2 MiB", "HOOKLINE_WORKER_HEAP");
+    assertThat(run(TITLES)).containsExactly("second");
+    assertThat(isConsistent()).isTrue();
+  }
 
   /** The inserts are: first mark, deployments, issues, last mark, progress. */
   @Test

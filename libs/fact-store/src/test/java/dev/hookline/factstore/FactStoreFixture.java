@@ -124,6 +124,12 @@ abstract class FactStoreFixture {
     new EventLoader().addObjects(List.of(objects)).flush(FactStoreFixture::run);
   }
 
+  static void issues(String repoId, long count, boolean deleted) {
+    run(
+        "INSERT INTO issues (org, source, repo_id, id, deleted) SELECT 'acme', 'github', %s, 100 + number, %s FROM numbers(%d)"
+            .formatted(repoId, deleted, count));
+  }
+
   static List<String> run(String sql) {
     return writer.text(sql, "TSV").lines().toList();
   }

@@ -18,7 +18,6 @@ import dev.hookline.provider.EventLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FactStoreIT extends FactStoreFixture {
@@ -247,17 +246,6 @@ class FactStoreIT extends FactStoreFixture {
   }
 
   @Test
-  void aWrongFactIsFoundAndRepaired() {
-    run("ALTER TABLE fact_issues UPDATE title = 'wrong' WHERE id = 1 SETTINGS mutations_sync = 2");
-    assertThat(FactStore.differences(writer))
-        .containsExactly(
-            new FactStore.Mismatch(new Scope("acme", "issues/github/7"), "fact_issues", 1));
-    store.update();
-
-    assertThat(run(TITLES)).containsExactly("first");
-  }
-
-  @Test
   void reportsOfTheApiGiveFactsUntilTheyAreVoid() {
     insert(report("success"));
     store.update();
@@ -344,23 +332,6 @@ class FactStoreIT extends FactStoreFixture {
   }
 
   @Test
-  void aScopeThatDoesNotFitTheHeapIsReportedAndStopsNoOther() {
-    issues("9", 10_000, true);
-    insert(issue(1, 7, "second"));
-
-    Map<Scope, String> errors =
-        new FactStore(writer, new FactStore.Limits(2 << 20, 5_000), step -> {}).catchUp();
-
-    assertThat(errors).containsOnlyKeys(new Scope("acme", "issues/github/9"));
-    assertThat(run("SELECT error FROM fact_scopes FINAL WHERE state = 'failed'"))
-        .singleElement()
-        .asString()
-        .contains("more than 2 MiB", "HOOKLINE_WORKER_HEAP");
-    assertThat(run(TITLES)).containsExactly("second");
-    assertThat(isConsistent()).isTrue();
-  }
-
-  @Test
   void aSweepOfAnErasureChangesOnlyTheScopesOfItsRows() {
     insert(issue(2, 8, "by ann"));
     store.update();
@@ -406,12 +377,6 @@ class FactStoreIT extends FactStoreFixture {
     Origin origin = new Origin("acme", "flux", "e" + ++version, version);
     String id = Reconciliations.id("0123456789ab", at);
     return new DeploymentReport(origin, id, "cart", "", commit, "prod", "success", at, "", "");
-  }
-
-  private static void issues(String repoId, long count, boolean deleted) {
-    run(
-        "INSERT INTO issues (org, source, repo_id, id, deleted) SELECT 'acme', 'github', %s, 100 + number, %s FROM numbers(%d)"
-            .formatted(repoId, deleted, count));
   }
 
   private Origin apiOrigin() {
