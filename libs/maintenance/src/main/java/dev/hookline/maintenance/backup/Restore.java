@@ -143,10 +143,11 @@ final class Restore {
             INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s FINAL WHERE _partition_id = {partition:String}
                 AND %6$s NOT IN (SELECT %6$s FROM %5$s WHERE _partition_id = {partition:String}) %4$s"""
             : "INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s WHERE _partition_id = {partition:String} %4$s";
+    // The backup's key, because a migration may have added a column to the live key.
     Sql copy =
         Sql.of(
             statement.formatted(
-                missing, columns, staged, INSERT_SETTINGS, target.quoted(), keyAndVersion(target)));
+                missing, columns, staged, INSERT_SETTINGS, target.quoted(), keyAndVersion(source)));
     long added = 0;
     Replicas.createLocalTable(writer, missing, target.name());
     for (String partition : partitions(staged)) {

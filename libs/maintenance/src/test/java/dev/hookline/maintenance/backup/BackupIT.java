@@ -149,6 +149,21 @@ class BackupIT {
   }
 
   @Test
+  void restoresOnceIntoATableWhoseKeyHasGrown() {
+    run("CREATE TABLE grown (at UInt8) ENGINE = ReplacingMergeTree(at) ORDER BY tuple()");
+    run("INSERT INTO grown VALUES (7)");
+    Backup older = backups.create(false);
+    run("TRUNCATE TABLE grown");
+    run("ALTER TABLE grown ADD COLUMN org String FIRST, MODIFY ORDER BY org");
+
+    backups.restore(older, step -> {});
+    backups.restore(older, step -> {});
+
+    assertThat(run("SELECT sum(at) FROM grown")).isEqualTo("7");
+    run("DROP TABLE grown SYNC");
+  }
+
+  @Test
   void ignoresABackupThatDiedAndThoseThatNeedIt() throws IOException {
     Backup good = backups.create(false);
     Backup dead = backups.create(true);
