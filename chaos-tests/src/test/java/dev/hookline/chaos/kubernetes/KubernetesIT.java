@@ -204,6 +204,7 @@ class KubernetesIT {
             new TablesReader(sql).read(),
             ObjectsReader.read(sql).stream()
                 .filter(one -> !one.table().endsWith("_reports"))
+                .filter(one -> !one.table().equals("service_alerts"))
                 .toList(),
             List.of());
     assertThat(Checkers.check(observed)).isEmpty();
@@ -278,8 +279,8 @@ class KubernetesIT {
     Supplier<ScheduledDelivery> throughProxy =
         () -> {
           ScheduledDelivery next = workload.get();
-          // The API server would take the bearer token of a report for its own.
-          while (next.spec().identity().contains(":api:")) {
+          // The API server would take the bearer token of a report or an alert for its own.
+          while (next.spec().identity().matches("[^:]*:(api|alertmanager):.*")) {
             next = workload.get();
           }
           return new ScheduledDelivery(
