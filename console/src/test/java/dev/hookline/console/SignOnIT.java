@@ -43,8 +43,8 @@ class SignOnIT {
   private static final String MEMBER = "X-Forwarded-Groups: staff, leads";
   private static final String PASSWORD = "a-password-for-prometheus";
 
-  /** Starts every login and name in the data. */
-  private static final String PERSONAL = "personal-";
+  /** Starts every login and name in the data. No simulated title or branch contains it. */
+  private static final String PERSONAL = "pii-mark-";
 
   private static final String ISSUE =
       """
@@ -54,16 +54,16 @@ class SignOnIT {
       """;
   private static final String ALERTS =
       """
-      {"destinations": [], "rules": [{"rule": "r", "state": "broken", "detail": "personal-1"}],
-       "messages": [{"state": "failed", "subject": "personal-2", "text": "personal-3",
-                     "history": [{"result": "rejected", "detail": "personal-4"}]}]}
+      {"destinations": [], "rules": [{"rule": "r", "state": "broken", "detail": "pii-mark-1"}],
+       "messages": [{"state": "failed", "subject": "pii-mark-2", "text": "pii-mark-3",
+                     "history": [{"result": "rejected", "detail": "pii-mark-4"}]}]}
       """;
 
   @AutoClose
   private final StubServer worker =
       new StubServer()
           .stub("/alerts", ALERTS)
-          .stub("/readyz", "task facts is failing: personal-5")
+          .stub("/readyz", "task facts is failing: pii-mark-5")
           .failNext("/readyz", Integer.MAX_VALUE);
 
   private static MigratedDatabase database;
@@ -91,7 +91,7 @@ class SignOnIT {
             Sql.of(
                 """
         INSERT INTO rejected_events (org, reason, detail, received_at)
-        SELECT 'acme', 'malformed_body', 'unknown token personal-6', now() - 60
+        SELECT 'acme', 'malformed_body', 'unknown token pii-mark-6', now() - 60
         """));
   }
 
