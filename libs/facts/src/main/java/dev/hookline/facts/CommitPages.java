@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Makes the URLs of a repository's commits. Only a pull request tells the repository's address. */
 final class CommitPages {
   private static final Pattern REQUEST_PAGE =
-      Pattern.compile("(https?://.+)/(?:pull|merge_requests)/\\d+");
+      Pattern.compile("(https?://.+)/(?:pulls?|merge_requests)/\\d+");
 
   private final Supplier<String> address;
 

@@ -44,10 +44,9 @@ public final class CiFacts {
     List<Fact> rows = new ArrayList<>();
     for (RunAttempt attempt : attempts) {
       rows.add(facts.runRow(attempt));
-      String jobUrlPrefix = jobUrlPrefix(attempt.run());
       for (WorkflowJob job : attempt.jobs()) {
         if (job.startedAt() != null || job.completedAt() != null) {
-          rows.add(facts.jobRow(attempt.run(), job, jobUrlPrefix));
+          rows.add(facts.jobRow(attempt.run(), job));
         }
       }
     }
@@ -109,7 +108,7 @@ public final class CiFacts {
         run.sha());
   }
 
-  private WorkflowJobFact jobRow(WorkflowRun run, WorkflowJob job, String urlPrefix) {
+  private WorkflowJobFact jobRow(WorkflowRun run, WorkflowJob job) {
     Instant startedAt = waits.startedAt(job);
     Instant leftQueueAt = startedAt == null ? job.completedAt() : startedAt;
     return new WorkflowJobFact(
@@ -128,17 +127,23 @@ public final class CiFacts {
         secondsBetween(waits.queuedAt(job), leftQueueAt),
         secondsBetween(startedAt, job.completedAt()),
         flakyJobs.isFlaky(run, job),
-        urlPrefix.isEmpty() ? "" : urlPrefix + job.id());
+        jobUrl(run, job));
   }
 
-  /** Returns the address of a job's page without the job's id; empty if the run has no address. */
-  private static String jobUrlPrefix(WorkflowRun run) {
+  /**
+   * Returns the address of a job's page; empty if the run has no address. Gitea's addresses do not
+   * contain ids, so its jobs get the page of their run.
+   */
+  private static String jobUrl(WorkflowRun run, WorkflowJob job) {
+    if (run.origin().source().equals("gitea")) {
+      return run.url();
+    }
     int runPath = run.url().lastIndexOf(isGitLab(run) ? "/-/pipelines/" : "/actions/runs/");
     if (runPath < 0) {
       return "";
     }
     String jobPath = isGitLab(run) ? "/-/jobs/" : "/actions/runs/" + run.runId() + "/job/";
-    return run.url().substring(0, runPath) + jobPath;
+    return run.url().substring(0, runPath) + jobPath + job.id();
   }
 
   private static @Nullable Long secondsBetween(@Nullable Instant start, @Nullable Instant end) {

@@ -53,7 +53,7 @@ record SearchQuery(
       Pattern.compile("https?://\\S+(?:/browse/|[?&]selectedIssue=)(" + KEY + ")\\b.*");
   private static final Pattern GIT_URL =
       Pattern.compile(
-          "https?://[^/ ]+/([\\w./-]+?)(?:/-)?/(pull|merge_requests|issues|work_items|commit)/"
+          "https?://[^/ ]+/([\\w./-]+?)(?:/-)?/(pulls?|merge_requests|issues|work_items|commit)/"
               + "([0-9a-f]+)(?:[/?#.].*)?");
 
   /** {@link Search} binds {@code renamed}: the searched reference under today's names. */
@@ -82,7 +82,7 @@ record SearchQuery(
       term = jira.group(1);
     } else if (url.matches()) {
       if (!url.group(2).equals("commit")) {
-        boolean isPullRequest = url.group(2).matches("pull|merge_requests");
+        boolean isPullRequest = url.group(2).matches("pulls?|merge_requests");
         return ofNumber(text, url.group(1), url.group(3), isPullRequest, !isPullRequest);
       }
       term = url.group(3);

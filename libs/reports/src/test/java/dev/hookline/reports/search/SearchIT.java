@@ -86,6 +86,7 @@ class SearchIT {
         "acme/shop#1",
         "https://github.com/acme/shop/pull/1/files?w=1",
         "https://git.example/acme/shop/-/merge_requests/1",
+        "http://git.example:3000/acme/shop/pulls/1/files",
         "PRICES round"
       })
   void aPullRequestIsFoundByNumberUrlOrTitle(String text) {
