@@ -30,7 +30,7 @@ final class Scrubber {
   /** Precedes a login in Jira's mentions, the catalog, a merge's subject and malformed JSON. */
   private static final Pattern BEFORE_LOGIN =
       Pattern.compile(
-          "(\\[~|\\b(github|gitlab|jira|pagerduty):|[?&](username|ownerid)=|#\\d+ from "
+          "(\\[~|\\b(github|gitlab|gitea|jira|pagerduty):|[?&](username|ownerid)=|#\\d+ from "
               + "|[\"_](login|username)\"\\s*:\\s*\")\\z");
 
   private static final Pattern AFTER_LOGIN =

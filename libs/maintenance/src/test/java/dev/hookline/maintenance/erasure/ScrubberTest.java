@@ -88,7 +88,7 @@ class ScrubberTest {
         "https://example.com/main https://github.com/main/shop @main/client 7+«main»@users.noreply.github.com",
         "payload=%7B%22login%22%3A+%22«MAIN»%22%2C%22ref%22%3A%22main%22",
         "Merge pull request #1 from «main»/main, thanks @«open»\nCo-authored-by: «main» <x@y.z>",
-        "{'people':{'«main»':['github:«main»']},'teams':{'open':['«main»']},'bots':['«main»'],'deployments':{'branch':'main'}}",
+        "{'people':{'«main»':['github:«main»','gitea:«main»']},'teams':{'open':['«main»']},'bots':['«main»'],'deployments':{'branch':'main'}}",
       })
   void replacesAnOrdinaryWordOnlyWhereItNamesAPerson(String example) {
     assertScrubs(example, FieldRole.TEXT);
