@@ -30,6 +30,7 @@ class AlertStoriesTest {
           one within another        | a shop 1 30, b shop 2 5, c shop 9 12     | 1 30
           an alias                  | a shop 1 10, b web 5 20                  | 1 20
           other services            | a shop 1 10, b db 2 10, c dns 3 10       | 1 10, 2 10, 3 10
+          a name in two cases       | a db 1 10, b DB 5 20                     | 1 20
           a late firing             | a shop 1 10, a shop 1 -                  | 1 10
           a silenced alert          | a shop 1 -, b shop 1400 1410             | 1 -
           more than a day later     | a shop 1 -, b shop 1442 1450             | 1 -, 1442 1450
@@ -44,6 +45,14 @@ class AlertStoriesTest {
 
     assertThat(incidents(story.rows(SHOP))).as(name).isEqualTo(expected);
     assertThat(incidents(story.rowsByScope(SHOP))).as(name).isEqualTo(expected);
+  }
+
+  @Test
+  void aServiceThatOnlyReportsNameHasOneIncidentWhateverTheCase() {
+    story.report("Pay", "", "m1", "success");
+    send("a Pay 101 110, b pay 105 120");
+
+    assertThat(incidents(story.rowsByScope("{}"))).isEqualTo("101 120");
   }
 
   @Test

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -47,24 +48,31 @@ public final class AlertIncident {
             .sorted(Comparator.comparing(ServiceAlert::startedAt).thenComparing(ServiceAlert::id))
             .toList();
     Resolves resolves = new Resolves(sorted);
-    Map<String, Suspects> suspectsByName = new HashMap<>();
+    Map<String, List<?>> servicesByName = new HashMap<>();
     Map<List<?>, AlertIncident> latestByService = new HashMap<>();
     List<AlertIncident> incidents = new ArrayList<>();
     for (ServiceAlert alert : sorted) {
       String name = rules.serviceOf(alert);
-      Suspects suspects =
-          suspectsByName.computeIfAbsent(name, unused -> Suspects.ofService(name, directory));
-      // The aliases of a service share their incidents. Names that fit no service do not.
-      List<?> service = List.of(suspects, suspects.isEmpty() ? name : "");
+      List<?> service = servicesByName.computeIfAbsent(name, unused -> identify(name, directory));
       AlertIncident incident = latestByService.get(service);
       if (incident == null || alert.startedAt().isAfter(incident.endsAt)) {
-        incident = new AlertIncident(name, suspects);
+        incident = new AlertIncident(name, Suspects.ofService(name, directory));
         latestByService.put(service, incident);
         incidents.add(incident);
       }
       incident.add(alert, resolves.of(alert));
     }
     return incidents;
+  }
+
+  /**
+   * Returns a key that is equal for the aliases of a service, in upper or lower case. Different
+   * names that fit no service have different keys.
+   */
+  private static List<?> identify(String name, ServiceDirectory directory) {
+    String lowerName = name.toLowerCase(Locale.ROOT);
+    Suspects suspects = Suspects.ofService(lowerName, directory);
+    return List.of(suspects, suspects.isEmpty() ? lowerName : "");
   }
 
   /** Returns its alerts, oldest first. */
