@@ -56,6 +56,11 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
   @Override
   public Optional<String> validatePayload(String eventType, Fields fields) {
     List<NotifiedAlert> alerts = NotifiedAlert.allOf(fields);
+    if (fields.count("alerts") > alerts.size()) {
+      return Optional.of(
+          "'alerts' must have at most %d elements; add labels to group_by"
+              .formatted(alerts.size()));
+    }
     return alerts.isEmpty()
         ? Optional.of("'alerts' must be an array of objects; send the default payload")
         : alerts.stream().flatMap(alert -> alert.validate().stream()).findFirst();

@@ -51,6 +51,18 @@ class AlertmanagerProviderTest {
     assertThat(Bodies.unreadable(result).detail()).contains(field + "' must be");
   }
 
+  @Test
+  void aNotificationWithMoreAlertsThanAreReadIsAReject() {
+    String alert =
+        "{\"status\":\"firing\",\"fingerprint\":\"f\",\"startsAt\":\"2026-03-02T09:00:00Z\"},";
+    assertThat(read(BODY.replace("[", "[" + alert.repeat(2_047))).fingerprint()).isEqualTo("f");
+    byte[] body = BODY.replace("[", "[" + alert.repeat(2_048)).getBytes(UTF_8);
+
+    var result = Bodies.NORMALIZER.normalize(Bodies.record("alertmanager", "firing", body), 0, 0);
+
+    assertThat(Bodies.unreadable(result).detail()).contains("at most 2048", "group_by");
+  }
+
   private static ServiceAlert read(String body) {
     return (ServiceAlert)
         Bodies.normalize("alertmanager", "firing", body.getBytes(UTF_8)).objects().get(0);
