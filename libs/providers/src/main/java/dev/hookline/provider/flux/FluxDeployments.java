@@ -28,7 +28,6 @@ final class FluxDeployments {
               "involvedObject.name",
               "involvedObject.uid",
               "reason",
-              "message",
               "timestamp",
               "metadata"));
 
@@ -91,12 +90,12 @@ final class FluxDeployments {
   }
 
   /**
-   * The uid tells clusters apart. A Helm upgrade with new values keeps the chart's revision, and
-   * only its message has the number of the release. So each upgrade is a target of its own.
+   * The uid tells clusters apart. A Helm upgrade with new values keeps the chart's revision, and a
+   * reinstall repeats the numbers of the releases. So each upgrade is a target of its own.
    */
   private static String targetHash(Fields fields, String service, String environment) {
     Fields object = fields.at("involvedObject");
-    String release = object.string("kind").equals("HelmRelease") ? fields.text("message") : "";
+    String release = object.string("kind").equals("HelmRelease") ? fields.text("timestamp") : "";
     String name = object.string("namespace") + "/" + object.string("name");
     String target = String.join("\n", object.string("uid"), name, release, service, environment);
     return ContentHash.of(target.getBytes(UTF_8));
