@@ -7,7 +7,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Hookline</name>
-  <description>Webhooks of GitHub, GitLab, Jira and PagerDuty, counted exactly once in ClickHouse.</description>
+  <description>Webhooks of GitHub, GitLab, Gitea, Jira and others, counted exactly once in ClickHouse.</description>
 
   <licenses>
     <license>

@@ -1,7 +1,7 @@
 -- title: Issues
 -- unit: number
 -- total: sum
--- about: Issues of GitHub, GitLab and Jira that were created or resolved.
+-- about: Issues of GitHub, GitLab, Gitea and Jira that were created or resolved.
 SELECT
     if({series:String} = 'resolved', resolved_at, created_at) AS at,
     issue_key AS object,

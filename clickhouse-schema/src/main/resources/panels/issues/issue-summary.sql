@@ -1,7 +1,7 @@
 -- title: Issues at a glance
 -- order: 500
 -- chart: value
--- about: Issues, compared with the previous period. They come from GitHub, GitLab and Jira. The lead time leaves out sub-tasks, duplicates and issues closed as not planned.
+-- about: Issues, compared with the previous period. They come from GitHub, GitLab, Gitea and Jira. The lead time leaves out sub-tasks, duplicates and issues closed as not planned.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,

@@ -2,7 +2,7 @@
 -- order: 510
 -- chart: line
 -- unit: issues
--- about: Issues that were created and resolved. They come from GitHub, GitLab and Jira. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project.
+-- about: Issues that were created and resolved. They come from GitHub, GitLab, Gitea and Jira. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project.
 -- explains: issues
 SELECT p.period_start AS period_start, created, resolved
 FROM internal_periods(period = {period:String}, tz = {tz:String},

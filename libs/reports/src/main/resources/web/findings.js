@@ -4,7 +4,7 @@ import { capitalized, element, folded } from "./dom.js";
 const FIRST_FEW = { shownRows: 4, maxUnfoldedRows: 5 };
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
 const NOT_COMPUTED =
-  "Nothing has been tested yet. The worker computes the findings within a minute of the first metrics.";
+  "Nothing has been tested yet. The worker computes the findings once an hour, and 'hookline findings --refresh' computes them now.";
 const NONE =
   "Nothing was found. That does not mean that all is well: the test misses small shifts, and problems older than 26 weeks.";
 /** The panels that list the rows of a finding. The rows of a shift are in its explanation. */

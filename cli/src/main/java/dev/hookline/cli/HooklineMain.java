@@ -39,7 +39,7 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "hookline",
     description =
-        "Webhooks of GitHub, GitLab, Jira and PagerDuty, counted exactly once in ClickHouse.",
+        "Webhooks of GitHub, GitLab, Gitea, Jira and others, counted exactly once in ClickHouse.",
     footer = {
       "",
       "Exit codes: 0 success, 1 a check failed, 2 error.",

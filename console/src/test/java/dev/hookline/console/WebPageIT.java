@@ -251,7 +251,7 @@ class WebPageIT {
             row ->
                 row.matches(
                     "Deployment statusesNone yet.*Without the GitHub App, tick.*Lead time"));
-    assertThat(browser.texts("#setup-gitlab .note").get(0)).contains("cannot be recovered");
+    assertThat(browser.texts("#setup-gitlab .note").get(0)).contains("missed deliveries");
     assertThat(browser.texts("#setup-workflows .word strong"))
         .containsExactly("Deploy", "Release " + HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();

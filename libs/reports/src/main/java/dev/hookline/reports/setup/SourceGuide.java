@@ -64,11 +64,9 @@ record SourceGuide(
               "gitlab",
               "GitLab",
               "hookline connect gitlab %s",
-              "Merge requests, deployments, pipelines and issues, from now on. Missed deliveries"
-                  + " cannot be recovered.",
-              "Missed deliveries of GitLab cannot be recovered: GitLab does not retry, and Hookline"
-                  + " cannot request them. 'hookline import git' adds the commits and tags from"
-                  + " before the first event.",
+              "Merge requests, deployments, pipelines and issues, with their history.",
+              "GitLab does not retry. With an access token, the worker imports the history and"
+                  + " recovers missed deliveries (docs/connect/providers.md#missed-deliveries-of-gitlab).",
               List.of(
                   checkbox("Push events", "push", LEAD_TIME),
                   checkbox("Tag push events", "tag_push", FREQUENCY),
@@ -84,7 +82,9 @@ record SourceGuide(
               "Gitea or Forgejo",
               "hookline connect gitea %s",
               "Pull requests, reviews, releases, runs and issues, from now on.",
-              "Gitea does not retry, and has no deployments: name releases, tags or a workflow in the catalog. Without an access token, only 5 commits of a push are known (docs/connect/gitea.md).",
+              "Gitea does not retry. It has no deployments, so releases, tags or runs count only if"
+                  + " the catalog names them. A push lists 5 commits, and with an access token the"
+                  + " worker fetches the others (docs/connect/gitea.md).",
               List.of(
                   checkbox("Push", "push", LEAD_TIME),
                   checkbox("Pull Request", "pull_request", LEAD_TIME, REVIEWS),
