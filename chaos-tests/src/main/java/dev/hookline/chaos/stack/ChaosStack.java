@@ -51,7 +51,8 @@ public final class ChaosStack implements AutoCloseable {
   /** The worker has its own proxy to ClickHouse, so that the job's faults hit the job's inserts. */
   public static final String WORKER_PROXY = "worker";
 
-  private static final int SMALL_DISK_MIB = 512;
+  /** Inserts need 256 MiB of free space, and 20 schedules fill about as much. */
+  private static final int SMALL_DISK_MIB = 1024;
 
   private static final int BROKER_HEAP_MIB = 192;
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
