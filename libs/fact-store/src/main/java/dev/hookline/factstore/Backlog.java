@@ -58,7 +58,9 @@ final class Backlog {
   private final Map<Scope, Task> running = new HashMap<>();
   private final Map<Scope, Long> notBefore = new HashMap<>();
   private final Set<Scope> retried = new HashSet<>();
+  private final Set<Scope> failed = new HashSet<>();
   private final Set<Scope> regrouped = new HashSet<>();
+  private int maxFailedScopes = 1;
   private boolean prefersUrgent = true;
 
   /** Takes the cost of a task, as a number of objects to read. */
@@ -83,15 +85,20 @@ final class Backlog {
   }
 
   /**
-   * Takes a batch of small scopes, or one large scope. Each ends with {@link #done} or {@link
-   * #retry}. Urgent scopes and the oldest scopes take turns.
+   * Takes a batch of small scopes. With {@code large}, it takes one large scope or some failed
+   * scopes. Each scope ends with {@link #done}, {@link #retryAlone} or {@link #fail}. Urgent scopes
+   * and the oldest scopes take turns.
    */
   synchronized List<Task> take(boolean large) {
     List<Task> batch = nextBatch(large);
+    if (batch.stream().anyMatch(this::hasFailed)) {
+      maxFailedScopes = Math.min(2 * maxFailedScopes, MAX_BATCH_SCOPES);
+    }
     for (Task task : batch) {
       running.put(task.scope(), waiting.remove(task.scope()));
       regrouped.remove(task.scope());
       retried.remove(task.scope());
+      failed.remove(task.scope());
     }
     if (!batch.isEmpty()) {
       prefersUrgent = batch.stream().noneMatch(Task::isUrgent);
@@ -117,11 +124,21 @@ final class Backlog {
     add(Task.rerouted(scope, running.get(scope).since()));
   }
 
-  /** Puts a scope back as a large scope. If it fails again, it then delays no small scope. */
-  synchronized void retry(Scope scope, Duration delay) {
-    add(Task.whole(scope, running.get(scope).since()));
+  /** Puts a scope back as a large scope. */
+  synchronized void retryAlone(Scope scope) {
+    putBack(scope, Duration.ZERO);
     retried.add(scope);
-    done(scope, delay.toNanos());
+  }
+
+  /**
+   * Puts a scope of a failed batch back for the second thread, where another failure delays no
+   * small scope. The first retry has one scope, and each further one twice as many. That isolates a
+   * scope that causes the failure, and still catches up quickly after an outage.
+   */
+  synchronized void fail(Scope scope) {
+    putBack(scope, RETRY_DELAY);
+    failed.add(scope);
+    maxFailedScopes = 1;
   }
 
   /** Returns the watermark: the facts include all earlier inserts. */
@@ -131,17 +148,25 @@ final class Backlog {
         .reduce(polledAt, Timeline::min);
   }
 
+  private void putBack(Scope scope, Duration delay) {
+    add(Task.whole(scope, running.get(scope).since()));
+    done(scope, delay.toNanos());
+  }
+
   private List<Task> nextBatch(boolean large) {
+    int maxScopes = large ? maxFailedScopes : MAX_BATCH_SCOPES;
     List<Task> batch = new ArrayList<>();
     long objects = 0;
     for (List<Task> group : candidates()) {
       long groupCost = group.stream().mapToLong(this::costOf).sum();
-      if ((groupCost > MAX_BATCH_OBJECTS) == large
+      boolean isLarge = groupCost > MAX_BATCH_OBJECTS;
+      if ((isLarge || group.stream().anyMatch(this::hasFailed)) == large
+          && (!isLarge || batch.isEmpty())
           && group.stream().allMatch(task -> isReady(task.scope()))) {
         batch.addAll(group);
         objects += groupCost;
       }
-      if (objects > MAX_BATCH_OBJECTS || batch.size() >= MAX_BATCH_SCOPES) {
+      if (objects > MAX_BATCH_OBJECTS || batch.size() >= maxScopes) {
         break;
       }
     }
@@ -160,6 +185,10 @@ final class Backlog {
 
   private long costOf(Task task) {
     return retried.contains(task.scope()) ? MAX_BATCH_OBJECTS + 1 : cost.applyAsLong(task);
+  }
+
+  private boolean hasFailed(Task task) {
+    return failed.contains(task.scope());
   }
 
   private boolean isReady(Scope scope) {

@@ -155,7 +155,7 @@ public final class FactStore {
     } while (organisations.values().stream().anyMatch(org -> org.backlog.hasSmallBatch()));
   }
 
-  /** Updates one large scope of each organisation, unless that scope is throttled. */
+  /** Updates one large scope or some failed scopes of each organisation, unless throttled. */
   public void updateLarge() {
     for (Organisation organisation : organisations.values()) {
       writeBatch(organisation, /* large= */ true);
@@ -228,7 +228,7 @@ public final class FactStore {
     } catch (RuntimeException | Error e) {
       // An insert that timed out may still arrive. It must then count as that of another writer.
       writer = RANDOM.nextLong();
-      batch.forEach(task -> organisation.backlog.retry(task.scope(), Backlog.RETRY_DELAY));
+      batch.forEach(task -> organisation.backlog.fail(task.scope()));
       throw e;
     }
     noteErrors(results, errors);
@@ -238,7 +238,7 @@ public final class FactStore {
       if (results.containsKey(task.scope())) {
         organisation.backlog.done(task.scope(), throttleNanos);
       } else {
-        organisation.backlog.retry(task.scope(), Duration.ZERO);
+        organisation.backlog.retryAlone(task.scope());
       }
     }
     hasWorked.set(true);

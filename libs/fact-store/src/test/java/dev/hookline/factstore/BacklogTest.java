@@ -7,7 +7,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BacklogTest {
 
@@ -49,12 +53,51 @@ class BacklogTest {
     take(false);
     add(SMALL, 2);
     assertThat(backlog.currentAt(at(3))).isEqualTo(at(1));
-    backlog.retry(SMALL, Backlog.RETRY_DELAY);
+    backlog.fail(SMALL);
     assertThat(backlog.currentAt(at(3))).isEqualTo(at(1));
     nanos.set(Backlog.RETRY_DELAY.toNanos());
     assertThat(take(true)).containsExactly(SMALL);
     backlog.done(SMALL, 0);
     assertThat(backlog.currentAt(at(3))).isEqualTo(at(3));
+  }
+
+  @Test
+  void afterAnOutageTheBatchesOfFailedScopesDoubleAndHaveNoLargeScope() {
+    failABatchOf(200);
+    add(LARGE, 1);
+
+    assertThat(take(false)).isEmpty();
+    assertThat(Stream.generate(() -> take(true).size()).limit(9))
+        .containsExactly(1, 2, 4, 8, 16, 32, 64, 73, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 100, 199})
+  void aScopeThatAlwaysFailsKeepsNoOtherScopeWaiting(int position) {
+    Scope broken = failABatchOf(200).get(position);
+    int done = 0;
+
+    for (int round = 0; round < 50; round++) {
+      List<Scope> batch = take(true);
+      if (batch.contains(broken)) {
+        batch.forEach(backlog::fail);
+      } else {
+        batch.forEach(scope -> backlog.done(scope, 0));
+        done += batch.size();
+      }
+      nanos.addAndGet(Backlog.RETRY_DELAY.toNanos());
+    }
+
+    assertThat(done).isEqualTo(199);
+  }
+
+  /** Also lets the delay of the retry pass. */
+  private List<Scope> failABatchOf(int scopes) {
+    IntStream.range(0, scopes).forEach(number -> add(new Scope("acme", "small/" + number), 1));
+    List<Scope> batch = take(false);
+    batch.forEach(backlog::fail);
+    nanos.addAndGet(Backlog.RETRY_DELAY.toNanos());
+    return batch;
   }
 
   private void add(Scope scope, long second) {
