@@ -25,7 +25,10 @@ class AtLeastOnceJobIT extends SinkJobRun {
     engine.restart();
 
     finish();
-    table.assertExact(ROWS);
+    // The kill hits any moment, so the server may keep a token without its rows. The view then gets
+    // that block under two tokens, and is exact only with FINAL.
+    assertThat(table.rows()).as("rows without FINAL").isEqualTo(ROWS);
+    table.assertExactWithFinal(ROWS);
   }
 
   /** Without a checkpoint the restarted job writes all rows again. */

@@ -146,11 +146,20 @@ abstract class BlockInsertContract {
 
   /**
    * A server that is killed between writing its deduplication log and the part keeps the token
-   * without the rows. The test simulates that with a mutation that deletes the rows.
+   * without the rows. The test simulates that with a mutation that deletes the rows. A view
+   * accepts the block under both tokens, so it must be keyed by the block.
    */
   @Test
   void writesABlockWhoseTokenIsRememberedWithoutItsRows() throws Exception {
     TargetTable target = tables.create("remembered", NUMBERED);
+    server.run(
+        "CREATE TABLE $db.remembered_counts (ingest_block UUID, c UInt64) ENGINE ="
+            + " ReplacingMergeTree ORDER BY ingest_block SETTINGS "
+            + WINDOW);
+    server.run("SYSTEM STOP MERGES $db.remembered_counts");
+    server.run(
+        "CREATE MATERIALIZED VIEW $db.remembered_view TO $db.remembered_counts AS SELECT"
+            + " ingest_block, count() AS c FROM $db.remembered GROUP BY ingest_block");
     SealedBlock block = TestBlocks.of(NUMBERED, numbers(40), NUMBER);
     tables.insert(target, block);
     server.run("ALTER TABLE $db.remembered DELETE WHERE 1 SETTINGS mutations_sync = 1");
@@ -170,6 +179,8 @@ abstract class BlockInsertContract {
     assertThat(server.text("SELECT toString(any(ingest_block)) FROM $db.remembered"))
         .as("the rows keep the block's original token")
         .isEqualTo(block.token().toString());
+    assertThat(server.number("SELECT sum(c) FROM $db.remembered_counts FINAL")).isEqualTo(40);
+    assertThat(server.number("SELECT sum(c) FROM $db.remembered_counts")).isEqualTo(80);
   }
 
   /** The same for a view: its target table knows the token but has lost the rows. */
