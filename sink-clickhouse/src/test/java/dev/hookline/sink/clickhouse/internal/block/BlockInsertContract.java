@@ -146,8 +146,8 @@ abstract class BlockInsertContract {
 
   /**
    * A server that is killed between writing its deduplication log and the part keeps the token
-   * without the rows. The test simulates that with a mutation that deletes the rows. A view
-   * accepts the block under both tokens, so it must be keyed by the block.
+   * without the rows. The test simulates that with a mutation that deletes the rows. A view accepts
+   * the block under both tokens, so it must be keyed by the block.
    */
   @Test
   void writesABlockWhoseTokenIsRememberedWithoutItsRows() throws Exception {
