@@ -17,36 +17,42 @@
   </licenses>
 
   <modules>
-    <module>standalone/kafka-jars</module>
-    <module>standalone/flink-jars</module>
-    <module>libs/config</module>
-    <module>libs/model</module>
-    <module>standalone/servers</module>
-    <module>dev/test-support</module>
-    <module>dev/simulator/organisation</module>
-    <module>libs/providers</module>
-    <module>libs/outbox</module>
-    <module>libs/server</module>
-    <module>libs/clients</module>
-    <module>clickhouse-schema</module>
-    <module>sink-clickhouse</module>
+    <!-- the pipeline -->
     <module>ingest-gateway</module>
     <module>flink-jobs</module>
-    <module>libs/audit</module>
-    <module>libs/facts</module>
-    <module>libs/fact-store</module>
-    <module>libs/findings</module>
-    <module>libs/maintenance</module>
-    <module>libs/importer</module>
-    <module>libs/reports</module>
-    <module>libs/alerts</module>
+    <module>sink-clickhouse</module>
+    <module>clickhouse-schema</module>
+    <module>chaos-tests</module>
+
+    <!-- what else runs -->
     <module>worker</module>
     <module>console</module>
     <module>cli</module>
+    <module>standalone/kafka-jars</module>
+    <module>standalone/flink-jars</module>
+    <module>standalone/servers</module>
     <module>standalone/supervisor</module>
+
+    <module>operations/audit</module>
+    <module>operations/maintenance</module>
+    <module>operations/importer</module>
+
+    <module>metrics/facts</module>
+    <module>metrics/fact-store</module>
+    <module>metrics/findings</module>
+    <module>metrics/reports</module>
+    <module>metrics/alerts</module>
+
+    <module>common/model</module>
+    <module>common/providers</module>
+    <module>common/config</module>
+    <module>common/clients</module>
+    <module>common/outbox</module>
+
+    <module>dev/simulator/organisation</module>
     <module>dev/simulator/commands</module>
+    <module>dev/test-support</module>
     <module>dev/benchmarks</module>
-    <module>chaos-tests</module>
   </modules>
 
   <properties>
@@ -56,9 +62,17 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
-    <!-- true in the modules that may depend on dev/, and on standalone/ and the processes -->
-    <hookline.dev>false</hookline.dev>
-    <hookline.standalone>false</hookline.standalone>
+    <!-- The layers. Each lists the modules that its members may use outside their tests. -->
+    <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
+    <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
+    <layer.metrics>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:facts,dev.hookline:fact-store,dev.hookline:findings,dev.hookline:reports,dev.hookline:alerts</layer.metrics>
+    <layer.operations>${layer.metrics},dev.hookline:audit,dev.hookline:maintenance,dev.hookline:importer</layer.operations>
+    <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
+    <layer.dev>dev.hookline</layer.dev>
+    <!-- A module outside common/ names its layer here. The enforcer checks it. -->
+    <hookline.layer>${layer.common}</hookline.layer>
+    <!-- true in the modules that may depend on gateway, job, worker, console or cli -->
+    <hookline.uses.processes>false</hookline.uses.processes>
     <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
     <!-- Which integration tests run, as a tag expression of JUnit. The profile "long" runs the others. -->
@@ -140,7 +154,6 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
@@ -459,29 +472,14 @@
                 </configuration>
               </execution>
               <execution>
-                <id>no-dev</id>
+                <id>layers</id>
                 <goals><goal>enforce</goal></goals>
                 <configuration>
-                  <skip>${hookline.dev}</skip>
                   <rules>
                     <bannedDependencies>
-                      <excludes><exclude>dev.hookline:test-support</exclude><exclude>dev.hookline:simulator-*</exclude><exclude>dev.hookline:benchmarks</exclude><exclude>dev.hookline:chaos-tests</exclude></excludes>
-                      <includes><include>dev.hookline:*:*:*:test</include></includes>
-                      <message>The product uses dev/ only in tests.</message>
-                    </bannedDependencies>
-                  </rules>
-                </configuration>
-              </execution>
-              <execution>
-                <id>no-standalone</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <skip>${hookline.standalone}</skip>
-                  <rules>
-                    <bannedDependencies>
-                      <excludes><exclude>dev.hookline:standalone-*</exclude></excludes>
-                      <includes><include>dev.hookline:*:*:*:test</include></includes>
-                      <message>Only the launcher puts standalone/ on the class path of the product.</message>
+                      <excludes><exclude>dev.hookline</exclude></excludes>
+                      <includes>${hookline.layer},dev.hookline:*:*:*:test</includes>
+                      <message>Outside its tests, a module uses only the modules of its hookline.layer: see the layers in the root pom.xml.</message>
                     </bannedDependencies>
                   </rules>
                 </configuration>
@@ -491,11 +489,11 @@
                 <goals><goal>enforce</goal></goals>
                 <configuration>
                   <!-- The supervisor assembles all processes, and so do the tools that build on it. -->
-                  <skip>${hookline.standalone}</skip>
+                  <skip>${hookline.uses.processes}</skip>
                   <rules>
                     <bannedDependencies>
                       <excludes><exclude>dev.hookline:ingest-gateway</exclude><exclude>dev.hookline:flink-jobs</exclude><exclude>dev.hookline:worker</exclude><exclude>dev.hookline:console</exclude><exclude>dev.hookline:cli</exclude></excludes>
-                      <message>No process and no library depends on a process, not even in tests. Move shared code to libs/, and a test of two processes to standalone/supervisor.</message>
+                      <message>No process and no library depends on a process, not even in tests. Move shared code to a library, and a test of two processes to standalone/supervisor.</message>
                     </bannedDependencies>
                   </rules>
                 </configuration>
@@ -533,7 +531,7 @@
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
-                      <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
+                      <reason>Use common/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
                       <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>

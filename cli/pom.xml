@@ -11,6 +11,7 @@
   <description>The hookline command: parses arguments, calls a library, prints.</description>
 
   <properties>
+    <hookline.layer>${layer.operations}</hookline.layer>
     <test.forks>1</test.forks>
     <hookline.lib>cli</hookline.lib>
   </properties>

@@ -11,6 +11,7 @@
   <description>Migrations, views and panels, and the code that applies and reads them.</description>
 
   <properties>
+    <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.forks>1</test.forks>
   </properties>
 

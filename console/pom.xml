@@ -11,6 +11,7 @@
   <description>The web page and its read-only API.</description>
 
   <properties>
+    <hookline.layer>${layer.operations}</hookline.layer>
     <hookline.lib>console</hookline.lib>
     <test.forks>1</test.forks>
   </properties>
@@ -19,7 +20,6 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>runtime</scope></dependency>

@@ -11,6 +11,7 @@
   <description>The Flink job: decodes, normalizes, drops duplicates, counts.</description>
 
   <properties>
+    <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
     <test.reruns>0</test.reruns>
     <!-- A second JVM would load Flink and start Kafka and ClickHouse again. -->

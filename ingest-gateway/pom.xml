@@ -11,6 +11,7 @@
   <description>Receives webhooks, and responds with 2xx once they are stored.</description>
 
   <properties>
+    <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.forks>1</test.forks>
     <hookline.lib>gateway</hookline.lib>
   </properties>
@@ -19,7 +20,6 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>

@@ -23,6 +23,7 @@
   </scm>
 
   <properties>
+    <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.reruns>0</test.reruns>
     <!-- A second JVM would load Flink and start ClickHouse again. -->
     <test.forks>1</test.forks>

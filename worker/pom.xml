@@ -11,6 +11,7 @@
   <description>The background tasks: facts, alert rules, outbox dispatch, reconcile.</description>
 
   <properties>
+    <hookline.layer>${layer.operations}</hookline.layer>
     <test.forks>1</test.forks>
     <hookline.lib>worker</hookline.lib>
   </properties>
@@ -25,7 +26,6 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>

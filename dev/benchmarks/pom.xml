@@ -12,10 +12,10 @@
   <description>Benchmarks, each with a baseline in the same run.</description>
 
   <properties>
+    <hookline.layer>${layer.dev}</hookline.layer>
+    <hookline.uses.processes>true</hookline.uses.processes>
     <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
     <hookline.lib>bench</hookline.lib>
-    <hookline.dev>true</hookline.dev>
-    <hookline.standalone>true</hookline.standalone>
   </properties>
 
   <dependencies>

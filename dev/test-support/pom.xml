@@ -12,8 +12,7 @@
   <description>JUnit extensions for real servers, containers, and a proxy that injects faults.</description>
 
   <properties>
-    <hookline.dev>true</hookline.dev>
-    <hookline.standalone>true</hookline.standalone>
+    <hookline.layer>${layer.dev}</hookline.layer>
   </properties>
 
   <dependencies>

@@ -12,8 +12,8 @@
   <description>Runs Kafka, Redis, PostgreSQL and ClickHouse as child processes.</description>
 
   <properties>
+    <hookline.layer>${layer.standalone}</hookline.layer>
     <test.forks>1</test.forks>
-    <hookline.standalone>true</hookline.standalone>
   </properties>
 
   <dependencies>

@@ -12,8 +12,9 @@
   <description>Runs all of Hookline on one machine. Adds the commands up, down and logs.</description>
 
   <properties>
+    <hookline.layer>${layer.standalone}</hookline.layer>
+    <hookline.uses.processes>true</hookline.uses.processes>
     <test.forks>1</test.forks>
-    <hookline.standalone>true</hookline.standalone>
   </properties>
 
   <dependencies>

@@ -12,12 +12,12 @@
   <description>Sends simulated webhooks. Adds the commands demo and send.</description>
 
   <properties>
+    <hookline.layer>${layer.dev}</hookline.layer>
+    <hookline.uses.processes>true</hookline.uses.processes>
     <test.forks>1</test.forks>
     <it.forks>1</it.forks>
     <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
-    <hookline.dev>true</hookline.dev>
-    <hookline.standalone>true</hookline.standalone>
   </properties>
 
   <dependencies>

@@ -12,8 +12,7 @@
   <description>A simulated company and the webhooks that it causes.</description>
 
   <properties>
-    <hookline.dev>true</hookline.dev>
-    <hookline.standalone>true</hookline.standalone>
+    <hookline.layer>${layer.dev}</hookline.layer>
   </properties>
 
   <dependencies>

@@ -194,7 +194,7 @@ class RecountAgreementIT {
         Bodies.jiraBodies(
             Path.of(
                 System.getProperty("hookline.root"),
-                "libs/providers/src/test/resources/dev/hookline/provider/jira"));
+                "common/providers/src/test/resources/dev/hookline/provider/jira"));
     bodies.remove("issue_is_text.json");
     return bodies;
   }

@@ -1,4 +1,4 @@
-/** The web page and its read-only API. The page itself is in resources/web of libs/reports. */
+/** The web page and its read-only API. The page itself is in resources/web of metrics/reports. */
 @NullMarked
 package dev.hookline.console;
 

@@ -53,7 +53,7 @@ public record Releases(Path root) {
         Path file = root.resolve(directory).resolve(entry.getKey());
         if (!Files.exists(file) || !sha256(file).equals(entry.getValue())) {
           errors.add(
-              "%s was released in %s, and is now %s. Restore it with 'git checkout v%2$s -- %s', and %s"
+              "%s was released in %s, and is now %s. Restore %s from the tag v%2$s, and %s"
                   .formatted(
                       entry.getKey(),
                       release.getFileName(),
@@ -74,14 +74,18 @@ public record Releases(Path root) {
     return errors;
   }
 
-  /** Reads the output of {@code sha256sum}, by file name. */
+  /**
+   * Reads the output of {@code sha256sum}, by file name. Only the directory's own name must match,
+   * because its module may have moved since the release.
+   */
   private static NavigableMap<String, String> checksums(Path release, String directory)
       throws IOException {
     NavigableMap<String, String> checksums = new TreeMap<>();
     for (String line : Files.readAllLines(release.resolve("migrations.sha256"))) {
-      String[] fields = line.split("  " + directory + "/", 2);
-      if (fields.length == 2) {
-        checksums.put(fields[1], fields[0]);
+      String[] fields = line.split("  ", 2);
+      Path file = Path.of(fields[1]);
+      if (file.getParent().endsWith(Path.of(directory).getFileName())) {
+        checksums.put(file.getFileName().toString(), fields[0]);
       }
     }
     if (checksums.isEmpty()) {

@@ -20,7 +20,7 @@ class ReleasesTest {
   void release() throws IOException {
     write(
         "dev/releases/1.0.0/migrations.sha256",
-        "%1$s  sql/V001__a.sql\n%1$s  sql/V002__b.sql\n".formatted(SHA_256_OF_ABC));
+        "%1$s  sql/V001__a.sql\n%1$s  old/sql/V002__b.sql\n".formatted(SHA_256_OF_ABC));
     write("sql/V001__a.sql", "abc");
     write("sql/V002__b.sql", "abc");
   }
@@ -36,7 +36,7 @@ class ReleasesTest {
     write("sql/V001__a.sql", "abc ");
     assertThatError()
         .startsWith("V001__a.sql was released in 1.0.0, and is now changed")
-        .contains("git checkout v1.0.0 -- sql/V001__a.sql", "higher number than V002__b.sql");
+        .contains("sql/V001__a.sql from the tag v1.0.0", "higher number than V002__b.sql");
   }
 
   @Test

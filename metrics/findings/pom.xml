@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hookline</groupId>
+    <artifactId>hookline</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>findings</artifactId>
+  <description>Finds what changed, since when, and whether it is more than noise.</description>
+
+  <properties>
+    <hookline.layer>${layer.metrics}</hookline.layer>
+    <test.forks>1</test.forks>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
+  </dependencies>
+
+</project>
