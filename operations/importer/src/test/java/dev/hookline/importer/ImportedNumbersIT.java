@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One history reaches three organisations: by webhooks, by an import, and by webhooks with gaps
- * that an import fills. docs/internals/performance.md has the command for a large history.
+ * that an import fills. docs/internals/metrics-performance.md has the command for a large history.
  */
 class ImportedNumbersIT {
   @RegisterExtension
