@@ -42,7 +42,7 @@ public final class ConfigurationPage {
     String text = Files.readString(page);
     int start = text.indexOf("\n## " + heading + "\n");
     assertThat(start).as("section %s in %s", heading, page).isNotNegative();
-    String section = text.substring(start, text.indexOf("\n## ", start + 1));
+    String section = text.substring(start + 1).split("\n## ", 2)[0];
     List<String> documented = new ArrayList<>();
     Matcher row = ROW.matcher(section);
     while (row.find()) {
