@@ -1,10 +1,10 @@
 package dev.hookline.schema;
 
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.SqlFiles;
+import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.contract.Topics;
-import dev.hookline.schema.internal.SqlFiles;
-import dev.hookline.schema.internal.SqlTemplate;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -42,7 +42,8 @@ public final class AuditQueries {
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
   private static final List<String> RECOUNTED_SOURCES =
-      SqlFiles.list("audit/recount").stream().map(file -> file.replace(".sql", "")).toList();
+      new SqlFiles(AuditQueries.class, "audit/recount")
+          .list().stream().map(file -> file.replace(".sql", "")).toList();
 
   private final OffsetRanges offsets;
   private final boolean partial;
@@ -285,6 +286,6 @@ public final class AuditQueries {
   }
 
   private static String file(String name) {
-    return SqlFiles.read("audit/" + name + ".sql");
+    return new SqlFiles(AuditQueries.class, "audit").read(name + ".sql");
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.clients.clickhouse.SqlFiles;
 import dev.hookline.contract.ContentHash;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,12 @@ public record Migration(int version, String name, String sql) {
   private static final Pattern FILE_NAME =
       Pattern.compile("V(\\d{3})__([a-z0-9]+(?:_[a-z0-9]+)*)\\.sql");
   private static final String NEEDS_USERS = "-- hookline: needs users\n";
+
+  /** Returns all migrations of this release, by ascending version. */
+  public static List<Migration> all() {
+    SqlFiles files = new SqlFiles(Migration.class, "migrations");
+    return files.list().stream().map(file -> of(file, files.read(file))).toList();
+  }
 
   /**
    * Creates a migration from a file.

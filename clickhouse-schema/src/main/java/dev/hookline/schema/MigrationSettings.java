@@ -1,7 +1,7 @@
 package dev.hookline.schema;
 
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
-import dev.hookline.schema.internal.SqlTemplate;
+import dev.hookline.clients.clickhouse.SqlTemplate;
 import java.net.URI;
 import java.time.Duration;
 

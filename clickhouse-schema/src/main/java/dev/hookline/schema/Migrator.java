@@ -3,12 +3,11 @@ package dev.hookline.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
-import dev.hookline.schema.internal.SqlFiles;
-import dev.hookline.schema.internal.SqlTemplate;
 import dev.hookline.schema.internal.View;
 import dev.hookline.schema.internal.ViewMigrator;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ public final class Migrator {
 
   /** Uses the migrations and views of this release. */
   public Migrator(MigrationSettings settings) {
-    this(settings, SqlFiles.migrations(), SqlFiles.views());
+    this(settings, Migration.all(), View.all());
   }
 
   /**
@@ -49,13 +48,13 @@ public final class Migrator {
    */
   public static Migrator withoutObjects(MigrationSettings settings) {
     List<Migration> migrations =
-        SqlFiles.migrations().stream().takeWhile(file -> !file.name().equals("objects")).toList();
+        Migration.all().stream().takeWhile(file -> !file.name().equals("objects")).toList();
     Set<String> available = new HashSet<>();
     for (Migration migration : migrations) {
       TABLE.matcher(migration.sql()).results().forEach(table -> available.add(table.group(1)));
     }
     List<View> views = new ArrayList<>();
-    for (View view : SqlFiles.views()) {
+    for (View view : View.all()) {
       if (available.containsAll(view.references())) {
         views.add(view);
         available.add(view.name());

@@ -1,6 +1,6 @@
 package dev.hookline.schema;
 
-import dev.hookline.schema.internal.SqlFiles;
+import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,16 +10,16 @@ import java.util.Map;
 /** Loads every file in {@code /panels} and {@code /explanations}. */
 public final class Panels {
 
+  private static final SqlFiles PANEL_FILES = new SqlFiles(Panels.class, "panels");
   private static final Map<String, Panel> PANELS =
       inDisplayOrder(
-          SqlFiles.list("panels").stream()
-              .map(file -> Panel.of(file, SqlFiles.read("panels/" + file)))
-              .toList());
+          PANEL_FILES.list().stream().map(file -> Panel.of(file, PANEL_FILES.read(file))).toList());
   private static final Map<String, Explanation> EXPLANATIONS = new LinkedHashMap<>();
 
   static {
-    for (String file : SqlFiles.list("explanations")) {
-      Explanation explanation = Explanation.of(file, SqlFiles.read("explanations/" + file));
+    SqlFiles files = new SqlFiles(Panels.class, "explanations");
+    for (String file : files.list()) {
+      Explanation explanation = Explanation.of(file, files.read(file));
       EXPLANATIONS.put(explanation.metric(), explanation);
     }
   }

@@ -3,7 +3,6 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
 import java.util.stream.IntStream;
@@ -21,20 +20,20 @@ class MigrationTest {
 
   @Test
   void versionsAscendWithoutGaps() {
-    assertThat(SqlFiles.migrations())
+    assertThat(Migration.all())
         .extracting(Migration::version)
-        .isEqualTo(IntStream.rangeClosed(1, SqlFiles.migrations().size()).boxed().toList());
+        .isEqualTo(IntStream.rangeClosed(1, Migration.all().size()).boxed().toList());
   }
 
   @Test
   void noMigrationCreatesAView() {
-    assertThat(SqlFiles.migrations())
+    assertThat(Migration.all())
         .allSatisfy(file -> assertThat(file.sql()).doesNotContainPattern("CREATE [A-Z ]*VIEW "));
   }
 
   @Test
   void everyStatementCanRunTwice() {
-    for (Migration migration : SqlFiles.migrations()) {
+    for (Migration migration : Migration.all()) {
       assertThat(migration.statements())
           .as(migration.fileName())
           .isNotEmpty()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.schema.internal.SqlFiles;
+import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.net.URI;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Migrations on a server with or without support for CREATE USER. */
 abstract class MigratorContract {
 
-  protected static final Migration LOG = SqlFiles.migrations().get(0);
+  protected static final Migration LOG = Migration.all().get(0);
   protected static final Migration TABLE =
       Migration.of(
           "V002__a.sql", "CREATE TABLE IF NOT EXISTS ${database}.a (x Int8) ENGINE = Memory;");
@@ -39,7 +39,7 @@ abstract class MigratorContract {
   protected abstract boolean hasUsers();
 
   private List<String> files() {
-    return SqlFiles.migrations().stream()
+    return Migration.all().stream()
         .filter(migration -> hasUsers() || !migration.needsUsers())
         .map(Migration::fileName)
         .toList();
@@ -67,7 +67,7 @@ abstract class MigratorContract {
     MigrationReport second = new Migrator(database.settings()).migrate();
 
     assertThat(first.applied()).isEqualTo(files());
-    assertThat(first.appliedViews()).hasSameSizeAs(SqlFiles.views());
+    assertThat(first.appliedViews()).hasSameSizeAs(View.all());
     assertThat(second.applied()).isEmpty();
     assertThat(second.appliedViews()).isEmpty();
     assertThat(second.alreadyApplied()).isEqualTo(first.applied());

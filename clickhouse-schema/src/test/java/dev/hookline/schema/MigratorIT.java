@@ -2,7 +2,6 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -28,7 +27,7 @@ class MigratorIT extends MigratorContract {
   @Test
   void theUsersAreSkippedAndNotRecordedOnAServerWithoutUsers() {
     for (int run = 0; run < 2; run++) {
-      assertThat(database().migrate(SqlFiles.migrations().subList(0, 3)).skipped())
+      assertThat(database().migrate(Migration.all().subList(0, 3)).skipped())
           .containsExactly("V002__users.sql");
     }
     assertThat(recorded()).noneMatch(line -> line.contains("users"));
@@ -44,7 +43,7 @@ class MigratorIT extends MigratorContract {
 
   @Test
   void theEarlierProgressHoldsForAllOrganisationsEvenIfItsMigrationRunsTwice() {
-    List<Migration> files = SqlFiles.migrations();
+    List<Migration> files = Migration.all();
     String create =
         files.get(10).statements().stream()
             .filter(statement -> statement.contains(".fact_progress"))

@@ -3,7 +3,7 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.schema.internal.SqlFiles;
+import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ class PanelsTest {
 
   @Test
   void everyPanelIsExplainedByAnExplanationThatExists() {
-    assertThat(Panels.all()).hasSameSizeAs(SqlFiles.list("panels"));
+    assertThat(Panels.all()).hasSameSizeAs(new SqlFiles(Panels.class, "panels").list());
     assertThat(Panels.all().values().stream().flatMap(panel -> panel.explains().stream()))
         .isSubsetOf(Panels.explanations().keySet());
   }

@@ -7,11 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.ClusterDdl;
 import dev.hookline.schema.internal.MigrationClient;
-import dev.hookline.schema.internal.SqlFiles;
-import dev.hookline.schema.internal.SqlTemplate;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -188,7 +187,7 @@ class ReplicatedIT {
     for (String user : List.of("job", "writer", "auditor", "analyst")) {
       template = template.text(user + "_password_sha256", "0".repeat(64));
     }
-    return SqlFiles.migrations().stream()
+    return Migration.all().stream()
         .flatMap(migration -> migration.statements().stream())
         .map(template::fill)
         .map(sql -> ClusterDdl.rewrite(sql, "one"))

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -38,7 +37,7 @@ class ViewMigrationIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<Migration> TABLES =
       List.of(
-          SqlFiles.migrations().get(0),
+          Migration.all().get(0),
           Migration.of(
               "V002__tables.sql",
               """
@@ -82,12 +81,11 @@ class ViewMigrationIT {
     new Migrator(database.settings()).migrate();
     List<String> before = views();
     List<View> edited =
-        SqlFiles.views().stream()
+        View.all().stream()
             .map(view -> new View(view.name(), view.kind(), view.clauses(), view.select() + " "))
             .toList();
 
-    assertThat(database.migrate(SqlFiles.migrations(), edited).appliedViews())
-        .hasSameSizeAs(edited);
+    assertThat(database.migrate(Migration.all(), edited).appliedViews()).hasSameSizeAs(edited);
     assertThat(views()).isEqualTo(before);
     MigrationSettings server = database.settings();
     ClickHouseClient analyst =

@@ -13,7 +13,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.Migration;
-import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.testsupport.docs.Releases;
@@ -165,11 +164,11 @@ class UpgradeIT {
 
   /** Returns a copy of the schema's jar or class directory, with one more migration. */
   private Path nextRelease() throws IOException, URISyntaxException {
-    List<Migration> migrations = SqlFiles.migrations();
+    List<Migration> migrations = Migration.all();
     int version = migrations.get(migrations.size() - 1).version() + 1;
     String file = "migrations/" + new Migration(version, "next", NEXT_MIGRATION).fileName();
     Path original =
-        Path.of(SqlFiles.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path.of(Migration.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path copy = work.resolve(original.getFileName());
     execute(work, "cp", "-r", original.toString(), copy.toString());
     if (Files.isDirectory(copy)) {

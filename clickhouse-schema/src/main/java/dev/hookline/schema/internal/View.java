@@ -1,6 +1,7 @@
 package dev.hookline.schema.internal;
 
-import dev.hookline.schema.objects.Literals;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -48,6 +49,13 @@ public record View(String name, Kind kind, String clauses, String select) {
       Pattern.compile(
           "(?s)CREATE (MATERIALIZED )?VIEW \\$\\{database}\\.(\\w+)(.*?)\\sAS *\n(.+?);?");
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{database}\\.(\\w+)");
+
+  /** Returns all views of this release. Each view follows the views that it reads. */
+  public static List<View> all() {
+    SqlFiles files = new SqlFiles(View.class, "views");
+    return inDependencyOrder(
+        files.list().stream().map(file -> of(file, files.read(file))).toList());
+  }
 
   /**
    * Parses a file. Comment lines are left out, so editing them replaces no view.

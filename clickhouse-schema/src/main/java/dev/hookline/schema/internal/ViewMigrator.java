@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.MigrationException;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-/** Loads, templates, runs and records SQL files. */
+/** Runs and records the migrations and the views. */
 @NullMarked
 package dev.hookline.schema.internal;
 

@@ -1,10 +1,7 @@
 package dev.hookline.findings;
 
 import dev.hookline.clients.clickhouse.Sql;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.hookline.clients.clickhouse.SqlFiles;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,7 +9,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -46,14 +42,10 @@ record Weeks(String org, Instant now, ZoneId zone) {
 
   /** Returns the query in a file of this package, with org, tz, now, and from as given. */
   Sql query(String file, int fromWeek) {
-    try (InputStream text = Objects.requireNonNull(Weeks.class.getResourceAsStream(file), file)) {
-      return Sql.of(new String(text.readAllBytes(), StandardCharsets.UTF_8))
-          .bind("org", org)
-          .bind("tz", zone.getId())
-          .bind("from", start(fromWeek))
-          .bind("now", now);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Sql.of(new SqlFiles(Weeks.class, "dev/hookline/findings").read(file))
+        .bind("org", org)
+        .bind("tz", zone.getId())
+        .bind("from", start(fromWeek))
+        .bind("now", now);
   }
 }

@@ -1,4 +1,4 @@
-/** The client of ClickHouse's HTTP interface. */
+/** The client of ClickHouse's HTTP interface, and the SQL files and templates that it runs. */
 @NullMarked
 package dev.hookline.clients.clickhouse;
 

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
-import dev.hookline.schema.objects.Literals;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

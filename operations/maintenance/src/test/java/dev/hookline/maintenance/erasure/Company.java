@@ -3,10 +3,10 @@ package dev.hookline.maintenance.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.objects.Literals;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import java.time.Instant;
 import java.util.ArrayList;

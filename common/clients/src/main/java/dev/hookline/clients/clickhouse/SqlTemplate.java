@@ -1,6 +1,5 @@
-package dev.hookline.schema.internal;
+package dev.hookline.clients.clickhouse;
 
-import dev.hookline.schema.objects.Literals;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;

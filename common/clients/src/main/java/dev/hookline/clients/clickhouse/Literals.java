@@ -1,4 +1,4 @@
-package dev.hookline.schema.objects;
+package dev.hookline.clients.clickhouse;
 
 import java.time.Instant;
 import java.time.ZoneOffset;

@@ -1,6 +1,5 @@
-package dev.hookline.schema.internal;
+package dev.hookline.clients.clickhouse;
 
-import dev.hookline.schema.Migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,33 +13,22 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.stream.Stream;
 
-/** Lists and reads the SQL files in this module's resources. */
-public final class SqlFiles {
-
-  private SqlFiles() {}
-
-  /** Returns all migrations of this release, by ascending version. */
-  public static List<Migration> migrations() {
-    return list("migrations").stream()
-        .map(name -> Migration.of(name, read("migrations/" + name)))
-        .toList();
-  }
-
-  /** Returns all views of this release. Each view follows the views that it reads. */
-  public static List<View> views() {
-    return View.inDependencyOrder(
-        list("views").stream().map(name -> View.of(name, read("views/" + name))).toList());
-  }
+/**
+ * A directory of SQL files in a module's resources.
+ *
+ * @param owner any class of the module. Another jar may have a directory of the same name
+ * @param directory relative to the root of the resources, such as {@code panels}
+ */
+public record SqlFiles(Class<?> owner, String directory) {
 
   /**
-   * Lists the SQL files in a resource directory and its subdirectories.
+   * Lists the SQL files in the directory and its subdirectories.
    *
    * @return sorted paths relative to the directory, such as {@code ci/runs.sql} for {@code panels}
    * @throws IllegalStateException if there are none
    */
-  public static List<String> list(String directory) {
-    // Start from this class, because another jar may have a directory of the same name.
-    return list(SqlFiles.class.getProtectionDomain().getCodeSource().getLocation(), directory);
+  public List<String> list() {
+    return list(owner.getProtectionDomain().getCodeSource().getLocation(), directory);
   }
 
   static List<String> list(URL classPathEntry, String directory) {
@@ -75,11 +63,12 @@ public final class SqlFiles {
   /**
    * Reads a file.
    *
-   * @param path relative to the root of the resources, such as {@code audit/recount.sql}
+   * @param file relative to the directory
    * @throws IllegalStateException if there is no such file
    */
-  public static String read(String path) {
-    try (InputStream in = SqlFiles.class.getResourceAsStream("/" + path)) {
+  public String read(String file) {
+    String path = directory + "/" + file;
+    try (InputStream in = owner.getResourceAsStream("/" + path)) {
       if (in == null) {
         throw new IllegalStateException("the resource " + path + " is missing in this build");
       }
