@@ -15,6 +15,7 @@
     <hookline.layer>${layer.metrics}</hookline.layer>
     <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
     <test.forks>1</test.forks>
+    <test.reruns>0</test.reruns>
   </properties>
 
   <dependencies>

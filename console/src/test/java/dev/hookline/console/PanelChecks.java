@@ -4,12 +4,12 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.panel.ResultTable;
-import dev.hookline.schema.Panel;
-import dev.hookline.schema.Panels;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.time.DayOfWeek;

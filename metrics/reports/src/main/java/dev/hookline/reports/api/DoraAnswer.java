@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.panel.ResultTable;
-import dev.hookline.schema.Panels;
 
 /** Gives the panel dora a stable shape. */
 final class DoraAnswer {

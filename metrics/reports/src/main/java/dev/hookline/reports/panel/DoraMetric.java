@@ -1,7 +1,5 @@
 package dev.hookline.reports.panel;
 
-import dev.hookline.schema.Explanation;
-import dev.hookline.schema.Panels;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.Headline.Measurement;
-import dev.hookline.schema.ColumnUnit;
-import dev.hookline.schema.Explanation;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.reports.panel.Headline.Measurement;
 import dev.hookline.reports.panel.ResultTable.Column;
-import dev.hookline.schema.Explanation;
-import dev.hookline.schema.Panels;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

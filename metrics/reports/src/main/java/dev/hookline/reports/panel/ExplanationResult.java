@@ -3,8 +3,6 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
-import dev.hookline.schema.ColumnUnit;
-import dev.hookline.schema.Explanation;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

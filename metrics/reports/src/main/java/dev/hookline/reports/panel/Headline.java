@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
-import dev.hookline.schema.ColumnUnit;
-import dev.hookline.schema.Explanation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.reports.panel.Headline.Measurement;
-import dev.hookline.schema.ColumnUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

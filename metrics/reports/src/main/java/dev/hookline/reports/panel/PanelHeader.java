@@ -1,7 +1,5 @@
 package dev.hookline.reports.panel;
 
-import dev.hookline.schema.Panel;
-import dev.hookline.schema.Panels;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -8,7 +8,6 @@ import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.schema.ColumnUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -1,4 +1,4 @@
-/** Queries panels and explanations, for the web page, the report and the commands. */
+/** Loads and queries panels and explanations, for the web page, the report and the commands. */
 @NullMarked
 package dev.hookline.reports.panel;
 

@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 /** Incidents of PagerDuty, and the deployments that they fail. */
 final class PagerDutyHistories {

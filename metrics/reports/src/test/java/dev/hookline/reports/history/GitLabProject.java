@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 /** Alerts of Alertmanager, and the deployments that they fail. */
 final class AlertmanagerHistories {

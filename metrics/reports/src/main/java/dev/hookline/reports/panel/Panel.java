@@ -1,6 +1,5 @@
-package dev.hookline.schema;
+package dev.hookline.reports.panel;
 
-import dev.hookline.schema.internal.SqlHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
  *       does so for the first column. {@code url} is the row's address at its provider. {@code
  *       explain:METRIC:SERIES} links to the rows behind a number.
  *   <li>A list with a LIMIT has its full length in {@code all_rows}.
- *   <li>The class Headlines of metrics/reports describes the columns of a value panel.
+ *   <li>{@link Headlines} describes the columns of a value panel.
  * </ul>
  *
  * @param name unique, as in the file name, such as {@code lead-time}

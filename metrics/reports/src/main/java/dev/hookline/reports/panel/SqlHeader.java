@@ -1,4 +1,4 @@
-package dev.hookline.schema.internal;
+package dev.hookline.reports.panel;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param fields by key
  * @param sql the query without the header
  */
-public record SqlHeader(String file, Map<String, String> fields, String sql) {
+record SqlHeader(String file, Map<String, String> fields, String sql) {
 
   private static final Pattern FIELD = Pattern.compile("-- ([a-z]+): (\\S.*)");
 
@@ -29,7 +29,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
    * @param known the allowed keys
    * @throws IllegalArgumentException if a field is unknown or repeated
    */
-  public static SqlHeader of(String file, String text, List<String> known) {
+  static SqlHeader of(String file, String text, List<String> known) {
     Map<String, String> fields = new LinkedHashMap<>();
     List<String> lines = text.lines().toList();
     for (String line : lines) {
@@ -53,12 +53,12 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
    *
    * @throws IllegalArgumentException if it is missing
    */
-  public String required(String key) {
+  String required(String key) {
     return optional(key)
         .orElseThrow(() -> error(file, key, "is missing; start the file with -- " + key + ": ..."));
   }
 
-  public Optional<String> optional(String key) {
+  Optional<String> optional(String key) {
     return Optional.ofNullable(fields.get(key));
   }
 
@@ -67,7 +67,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
    *
    * @throws IllegalArgumentException if it is missing or invalid
    */
-  public <E extends Enum<E>> E choice(String key, Class<E> type) {
+  <E extends Enum<E>> E choice(String key, Class<E> type) {
     String value = required(key);
     List<String> names =
         Arrays.stream(type.getEnumConstants())
@@ -81,7 +81,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
   }
 
   /** Creates an error that names the file and the field. */
-  public static IllegalArgumentException error(String file, String key, String problem) {
+  static IllegalArgumentException error(String file, String key, String problem) {
     return new IllegalArgumentException(file + ": " + key + " " + problem);
   }
 }

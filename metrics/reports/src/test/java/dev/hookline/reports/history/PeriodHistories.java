@@ -1,6 +1,6 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
-import static dev.hookline.factstore.history.GoldenHistory.at;
+import static dev.hookline.reports.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.SimulatedRepository;
 

@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.reports.panel;
 
 import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

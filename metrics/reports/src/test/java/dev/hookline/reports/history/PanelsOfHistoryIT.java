@@ -1,12 +1,12 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.hookline.provider.Bodies;
-import dev.hookline.schema.Explanation;
-import dev.hookline.schema.Panel;
-import dev.hookline.schema.Panels;
+import dev.hookline.reports.panel.Explanation;
+import dev.hookline.reports.panel.Panel;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;

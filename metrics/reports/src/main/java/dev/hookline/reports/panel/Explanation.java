@@ -1,6 +1,5 @@
-package dev.hookline.schema;
+package dev.hookline.reports.panel;
 
-import dev.hookline.schema.internal.SqlHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

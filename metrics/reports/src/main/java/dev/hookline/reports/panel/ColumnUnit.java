@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.reports.panel;
 
 /** The unit of a numeric column. */
 public enum ColumnUnit {

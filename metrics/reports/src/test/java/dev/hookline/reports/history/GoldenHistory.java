@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,7 +10,7 @@ import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.Panels;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.simulator.organisation.SimulatedCommit;
 import dev.hookline.simulator.organisation.SimulatedDeployment;
 import dev.hookline.simulator.organisation.SimulatedIssue;

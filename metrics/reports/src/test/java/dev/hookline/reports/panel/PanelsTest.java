@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 /** Merge requests, pipelines, deployments and issues of GitLab. */
 final class GitLabHistories {

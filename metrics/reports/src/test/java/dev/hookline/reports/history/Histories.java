@@ -1,4 +1,4 @@
-package dev.hookline.factstore.history;
+package dev.hookline.reports.history;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
