@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>clickhouse-schema</artifactId>
-  <description>Migrations, views and panels, and the code that applies and reads them.</description>
+  <description>The tables and views in ClickHouse, and the migrator.</description>
 
   <properties>
     <hookline.layer>${layer.pipeline}</hookline.layer>
@@ -30,13 +30,13 @@
 
   <build>
     <plugins>
-      <!-- Tests of other modules use MigratedDatabase. -->
+      <!-- Tests of other modules use MigratedDatabase and TestDatabase. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <id>fixtures</id>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/MigratedDatabase.class</include></includes></configuration>
+            <configuration><includes><include>**/MigratedDatabase.class</include><include>**/TestDatabase.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

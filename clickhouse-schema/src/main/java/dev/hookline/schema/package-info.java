@@ -1,7 +1,4 @@
-/**
- * The ClickHouse schema: the migrations of the tables, the views, and the queries of the audit.
- * Uses neither Flink nor Kafka.
- */
+/** The ClickHouse schema: the migrations of the tables, the views, and the migrator. */
 @NullMarked
 package dev.hookline.schema;
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test's database on a shared server. */
-final class TestDatabase implements AutoCloseable {
+public final class TestDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -52,7 +52,7 @@ final class TestDatabase implements AutoCloseable {
    * Returns the shared {@link MigratedDatabase}, which {@link #close} keeps, if the server is the
    * embedded engine.
    */
-  static TestDatabase migrated(ClickHouseServer server) {
+  public static TestDatabase migrated(ClickHouseServer server) {
     if (server instanceof EmbeddedClickHouse embedded) {
       return new TestDatabase(server, MigratedDatabase.empty(embedded).name());
     }
@@ -74,17 +74,17 @@ final class TestDatabase implements AutoCloseable {
   }
 
   /** Runs a statement; {@code DB} in it stands for the database. */
-  void run(String sql) {
+  public void run(String sql) {
     client.queryAll(named(sql));
   }
 
   /** Returns each row as its columns joined by spaces. */
-  List<String> rows(String sql) {
+  public List<String> rows(String sql) {
     return records(sql).stream().map(TestDatabase::joined).toList();
   }
 
   /** Runs a query with this database as the default. */
-  List<String> rows(Sql sql) {
+  public List<String> rows(Sql sql) {
     QuerySettings inDatabase = new QuerySettings().setDatabase(settings.database());
     return client.queryAll(sql.text(), new HashMap<>(sql.parameters()), inDatabase).stream()
         .map(TestDatabase::joined)

@@ -12,7 +12,6 @@ import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.schema.AuditQueries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

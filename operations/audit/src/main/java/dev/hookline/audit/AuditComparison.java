@@ -262,8 +262,8 @@ public final class AuditComparison {
 
   /**
    * Returns the identities that have neither a row nor a reject so far, in the format of {@link
-   * dev.hookline.schema.AuditQueries#rowsWithIdentityHashes}. Their rows may be outside the offset
-   * ranges. Pass such rows to {@link #rowOutsideRange}.
+   * AuditQueries#rowsWithIdentityHashes}. Their rows may be outside the offset ranges. Pass such
+   * rows to {@link #rowOutsideRange}.
    *
    * @param limit the maximum number to return
    * @return 32 hex digits each

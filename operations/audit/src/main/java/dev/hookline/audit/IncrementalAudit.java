@@ -11,7 +11,6 @@ import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.Scope;
-import dev.hookline.schema.AuditQueries;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

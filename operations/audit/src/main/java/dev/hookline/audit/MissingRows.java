@@ -7,7 +7,6 @@ import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.schema.AuditQueries;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;

@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlFiles;

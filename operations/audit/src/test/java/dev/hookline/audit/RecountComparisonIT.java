@@ -1,7 +1,10 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -74,9 +77,10 @@ class RecountComparisonIT extends RecountedTables {
   }
 
   @Test
-  void theDocumentedDeletionLeavesNoHourAndNoDifference() {
+  void theDocumentedDeletionLeavesNoHourAndNoDifference() throws IOException {
     insertConsistentHours();
-    String page = Page.read("operate/personal-data.md");
+    Path root = Path.of(System.getProperty("hookline.root"));
+    String page = Files.readString(root.resolve("docs/operate/personal-data.md"));
     int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
     String statements = page.substring(start, page.indexOf(";\n```", start));
     for (String statement : statements.split(";", -1)) {

@@ -1,9 +1,10 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.schema.TestDatabase;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +11,7 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Bodies.Example;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;

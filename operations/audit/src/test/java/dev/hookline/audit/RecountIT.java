@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

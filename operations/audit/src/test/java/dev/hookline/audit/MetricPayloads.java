@@ -1,4 +1,4 @@
-package dev.hookline.schema;
+package dev.hookline.audit;
 
 /** Minimal hand-written payloads with only the fields that metrics use. */
 final class MetricPayloads {
