@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>maintenance</artifactId>
-  <description>Backs up, recovers, rebuilds and erases the data in ClickHouse.</description>
+  <description>Backs up, recovers, rebuilds and erases the data in ClickHouse, and replays rejected events.</description>
 
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>

@@ -1,7 +1,7 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.rejects.RejectFilter;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.maintenance.rejects.RejectFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -9,14 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.rejects.RejectFilter;
-import dev.hookline.cli.rejects.RejectRow;
-import dev.hookline.cli.rejects.RejectTable;
-import dev.hookline.cli.rejects.RejectedRecords;
-import dev.hookline.cli.rejects.Replay;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.contract.RejectReason;
-import dev.hookline.contract.WireRecord;
+import dev.hookline.maintenance.rejects.RejectFilter;
+import dev.hookline.maintenance.rejects.RejectRow;
+import dev.hookline.maintenance.rejects.RejectTable;
+import dev.hookline.maintenance.rejects.Replay;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -92,10 +89,7 @@ public final class RejectsCommand {
     for (var field : result.properties()) {
       terminal.printLine("%-13s %s".formatted(field.getKey(), field.getValue().asText()));
     }
-    Optional<String> body =
-        reject.payloadExpired()
-            ? Optional.empty()
-            : table.payload(reject).or(() -> fromKafka(installation, reject));
+    Optional<String> body = table.body(reject, installation.kafka());
     String text =
         body.orElse(
             reject.payloadExpired()
@@ -113,12 +107,6 @@ public final class RejectsCommand {
       }
     }
     terminal.result(result.put("payload", body.orElse(null)));
-  }
-
-  private static Optional<String> fromKafka(Installation installation, RejectRow reject) {
-    try (RejectedRecords records = new RejectedRecords(installation.kafka())) {
-      return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
-    }
   }
 
   @Command(
@@ -155,11 +143,7 @@ public final class RejectsCommand {
     RejectFilter filter = selection.explicitFilter();
     RejectTable table =
         new RejectTable(options.installationOption.load(context).requireWriter(), terminal::log);
-    List<RejectRow> rejects =
-        table.find(filter).stream()
-            .filter(reject -> !reject.state().equals(RejectTable.REPLAYED))
-            .toList();
-    table.mark(rejects, RejectTable.DROPPED);
+    List<RejectRow> rejects = table.drop(filter);
     if (rejects.stream().anyMatch(reject -> reject.has(RejectReason.WINDOW_EXPIRED))) {
       terminal.log("the audit still reports window_expired: those hours lack an event");
     }

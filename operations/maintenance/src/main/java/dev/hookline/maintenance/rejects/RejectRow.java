@@ -1,4 +1,4 @@
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;

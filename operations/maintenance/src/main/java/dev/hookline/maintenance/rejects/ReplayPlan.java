@@ -1,4 +1,4 @@
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.contract.Topics;
+import dev.hookline.contract.WireRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,11 +27,9 @@ import java.util.stream.Collectors;
 public final class RejectTable {
 
   /** The state of a reject whose event is in the log again, or has a row. */
-  public static final String REPLAYED = "replayed";
+  static final String REPLAYED = "replayed";
 
-  /** The state of a reject that was dropped. */
-  public static final String DROPPED = "dropped";
-
+  private static final String DROPPED = "dropped";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Within a partition the order is that of the log, which decides which duplicate counts. */
@@ -61,7 +61,7 @@ public final class RejectTable {
   private final ClickHouseClient clickHouse;
   private final Consumer<String> warnings;
 
-  /** Opens the table. The auditor's client can read it, and the writer's can also {@link #mark}. */
+  /** Opens the table. The auditor's client can read it, and the writer's can also write. */
   public RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
     this.clickHouse = clickHouse;
     this.warnings = warnings;
@@ -102,8 +102,22 @@ public final class RejectTable {
     return hashes;
   }
 
+  /** Returns the body from the table, or else from Kafka; empty if it has expired or is gone. */
+  public Optional<String> body(RejectRow reject, KafkaConfig kafka) {
+    if (reject.payloadExpired()) {
+      return Optional.empty();
+    }
+    return payload(reject).or(() -> bodyInKafka(reject, kafka));
+  }
+
+  private static Optional<String> bodyInKafka(RejectRow reject, KafkaConfig kafka) {
+    try (RejectedRecords records = new RejectedRecords(kafka)) {
+      return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
+    }
+  }
+
   /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
-  public Optional<String> payload(RejectRow reject) {
+  Optional<String> payload(RejectRow reject) {
     List<String> found = new ArrayList<>();
     Sql sql =
         Sql.of(PAYLOAD)
@@ -115,8 +129,16 @@ public final class RejectTable {
     return found.stream().findFirst();
   }
 
+  /** Drops the selected rejects that were not replayed, and returns them. */
+  public List<RejectRow> drop(RejectFilter filter) {
+    List<RejectRow> rejects =
+        find(filter).stream().filter(reject -> !reject.state().equals(REPLAYED)).toList();
+    mark(rejects, DROPPED);
+    return rejects;
+  }
+
   /** Stores {@link #REPLAYED} or {@link #DROPPED} in one insert. It is idempotent. */
-  public void mark(List<RejectRow> rejects, String decision) {
+  void mark(List<RejectRow> rejects, String decision) {
     if (rejects.isEmpty()) {
       return;
     }

@@ -1,4 +1,4 @@
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,12 +15,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the original records of rejects in Kafka. */
-public final class RejectedRecords implements AutoCloseable {
+final class RejectedRecords implements AutoCloseable {
 
   private final WebhookLog log;
 
   /** Opens a client. */
-  public RejectedRecords(KafkaConfig kafka) {
+  RejectedRecords(KafkaConfig kafka) {
     log = new WebhookLog(kafka);
   }
 
@@ -29,7 +29,7 @@ public final class RejectedRecords implements AutoCloseable {
    *
    * @throws dev.hookline.clients.HooklineException if Kafka does not respond
    */
-  public Optional<WireRecord> find(RejectRow reject) {
+  Optional<WireRecord> find(RejectRow reject) {
     if (!log.now().contains(reject.kafkaPartition(), reject.kafkaOffset())) {
       return Optional.empty();
     }

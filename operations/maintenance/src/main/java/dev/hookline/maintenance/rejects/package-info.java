@@ -1,5 +1,5 @@
 /** Reads, replays and drops rejected events. */
 @NullMarked
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.hookline.cli.rejects;
+package dev.hookline.maintenance.rejects;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.KafkaConfig;
