@@ -52,6 +52,7 @@
     <module>dev/simulator/organisation</module>
     <module>dev/simulator/commands</module>
     <module>dev/test-support</module>
+    <module>dev/test-report</module>
     <module>dev/benchmarks</module>
   </modules>
 
@@ -73,21 +74,13 @@
     <hookline.layer>${layer.common}</hookline.layer>
     <!-- true in the modules that may depend on gateway, job, worker, console or cli -->
     <hookline.uses.processes>false</hookline.uses.processes>
-    <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
+    <!-- A failed integration test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
-    <!-- Which integration tests run, as a tag expression of JUnit. The profile "long" runs the others. -->
-    <it.tags>!long</it.tags>
-    <test.heap>-Xmx512m</test.heap>
+    <!-- an option such as -Xmx5g, for a run that needs more than dev/test-jvm.options gives -->
+    <test.heap></test.heap>
     <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
          Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
     <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.every.jvm>
-    <!-- what a module's tests need beyond the heap, such as add-opens -->
-    <test.jvm.args></test.jvm.args>
-    <!-- JVMs that run a module's test classes side by side: most of them wait for other processes
-         more than they compute. -->
-    <test.forks>2</test.forks>
-    <!-- the same for integration tests -->
-    <it.forks>${test.forks}</it.forks>
 
     <!-- One version that Flink 2.2.1, connector-kafka 5.0.0-2.2 and a 4.4.0 broker were run with together. -->
     <flink.version>2.2.1</flink.version>
@@ -326,13 +319,7 @@
             <!-- tests start child JVMs on their own class path, so it must be whole in java.class.path -->
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
-            <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
-            <forkCount>${test.forks}</forkCount>
-            <properties>
-              <!-- jqwik's record of former runs is one file that two JVMs would spoil; seeds are fixed -->
-              <configurationParameters>jqwik.database =</configurationParameters>
-            </properties>
-            <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/dev/test-jvm.options" ${test.heap} -Djava.io.tmpdir="${project.build.directory}"</argLine>
             <environmentVariables>
               <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
               <JAVA_TOOL_OPTIONS>${test.every.jvm}</JAVA_TOOL_OPTIONS>
@@ -351,16 +338,9 @@
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
             <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
-            <forkCount>${it.forks}</forkCount>
-            <groups>${it.tags}</groups>
             <!-- as in unit tests, instead of the module's jar -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <!-- The test of the whole system starts first. The others use the time in which it waits. -->
-            <runOrder>alphabetical</runOrder>
-            <properties>
-              <configurationParameters>jqwik.database =</configurationParameters>
-            </properties>
-            <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
+            <argLine>"@${maven.multiModuleProjectDirectory}/dev/test-jvm.options" ${test.heap} -Djava.io.tmpdir="${project.build.directory}"</argLine>
             <environmentVariables>
               <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
               <JAVA_TOOL_OPTIONS>${test.every.jvm}</JAVA_TOOL_OPTIONS>
@@ -384,21 +364,7 @@
   </build>
 
   <profiles>
-    <!-- Only the integration tests with @Tag("long"): every fault, the mutants, the clusters and the upgrade. -->
-    <profile>
-      <id>long</id>
-      <properties><it.tags>long</it.tags></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><skip>true</skip></configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- The checks of a full build. `-Pfast` leaves them out while a class is being written. -->
+    <!-- The checks of a full build. `-Dfast` leaves them out while a class is being written. -->
     <profile>
       <id>checks</id>
       <activation><property><name>!fast</name></property></activation>

@@ -13,9 +13,6 @@
   <properties>
     <hookline.layer>${layer.dev}</hookline.layer>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
-    <test.forks>1</test.forks>
-    <it.forks>2</it.forks>
     <test.reruns>0</test.reruns>
     <hookline.lib>chaos</hookline.lib>
   </properties>

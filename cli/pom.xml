@@ -12,7 +12,6 @@
 
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>
-    <test.forks>1</test.forks>
     <hookline.lib>cli</hookline.lib>
   </properties>
 

@@ -12,7 +12,6 @@
 
   <properties>
     <hookline.layer>${layer.pipeline}</hookline.layer>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -13,7 +13,6 @@
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>
     <hookline.lib>console</hookline.lib>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

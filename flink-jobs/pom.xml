@@ -12,10 +12,7 @@
 
   <properties>
     <hookline.layer>${layer.pipeline}</hookline.layer>
-    <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
     <test.reruns>0</test.reruns>
-    <!-- A second JVM would load Flink and start Kafka and ClickHouse again. -->
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

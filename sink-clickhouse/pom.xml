@@ -25,8 +25,6 @@
   <properties>
     <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.reruns>0</test.reruns>
-    <!-- A second JVM would load Flink and start ClickHouse again. -->
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

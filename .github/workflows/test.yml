@@ -56,16 +56,14 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      - name: Run the first tier
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test
       # As root, because ComposeIT kills the processes of containers.
-      - name: Run the checks and the tests, with the official images
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --containers
-      - name: Run the long tests
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long
+      - name: Run the checks and the long tier, with the official images
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: test-reports
           overwrite: true
-          path: |
-            **/target/surefire-reports
-            **/target/failsafe-reports
+          path: target/tests/**/*.log

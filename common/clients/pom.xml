@@ -11,10 +11,6 @@
   <artifactId>clients</artifactId>
   <description>One client each for ClickHouse, Flink, Kafka and the gateway, and the status that they report.</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>

@@ -11,10 +11,6 @@
   <artifactId>config</artifactId>
   <description>Loads and validates the settings of a process, and starts its HTTP server.</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <!-- Only for dev.hookline.server. Optional, so that the job's jar does not get it. -->

@@ -11,10 +11,6 @@
   <artifactId>outbox</artifactId>
   <description>The outbox table in PostgreSQL.</description>
 
-  <properties>
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>

@@ -14,7 +14,6 @@
   <properties>
     <hookline.layer>${layer.dev}</hookline.layer>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
     <hookline.lib>bench</hookline.lib>
   </properties>
 

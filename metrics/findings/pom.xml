@@ -13,7 +13,6 @@
 
   <properties>
     <hookline.layer>${layer.metrics}</hookline.layer>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

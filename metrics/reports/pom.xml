@@ -14,7 +14,6 @@
   <properties>
     <hookline.layer>${layer.metrics}</hookline.layer>
     <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
-    <test.forks>1</test.forks>
     <test.reruns>0</test.reruns>
   </properties>
 

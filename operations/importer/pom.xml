@@ -13,7 +13,6 @@
 
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -13,7 +13,6 @@
 
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>
-    <it.forks>1</it.forks>
     <test.reruns>0</test.reruns>
   </properties>
 

@@ -13,7 +13,6 @@
 
   <properties>
     <hookline.layer>${layer.standalone}</hookline.layer>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

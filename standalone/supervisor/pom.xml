@@ -14,7 +14,6 @@
   <properties>
     <hookline.layer>${layer.standalone}</hookline.layer>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

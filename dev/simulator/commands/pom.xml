@@ -14,8 +14,6 @@
   <properties>
     <hookline.layer>${layer.dev}</hookline.layer>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <test.forks>1</test.forks>
-    <it.forks>1</it.forks>
     <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
   </properties>

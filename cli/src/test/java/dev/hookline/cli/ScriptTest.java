@@ -46,7 +46,7 @@ class ScriptTest {
     Files.createDirectories(root.resolve("cli/src/main"));
     Files.writeString(root.resolve("pom.xml"), "<project/>");
     Files.createDirectories(root.resolve("dev/lint"));
-    for (String script : List.of("hookline", "dev/checkout-commands")) {
+    for (String script : List.of("hookline", "dev/checkout-commands", "dev/run-tests")) {
       Files.copy(
           Path.of(System.getProperty("hookline.root"), script),
           root.resolve(script),
@@ -207,16 +207,15 @@ class ScriptTest {
   }
 
   @Test
-  void theWrapperBuildsAndTestsWhereMavenIsMissing() throws Exception {
+  void theWrapperBuildsWhereMavenIsMissing() throws Exception {
     Files.move(bin.resolve("mvn"), root.resolve("mvnw"));
     assertThat(run(script("status")).err()).contains("using ./mvnw", "built in");
-    assertThat(run(script("test")).exitCode()).isZero();
-    assertThat(calls()).containsExactly("mvn", "java", "mvn");
+    assertThat(calls()).containsExactly("mvn", "java");
   }
 
   @Test
-  void aLintFindingFailsTheTestsBeforeMavenStarts() throws Exception {
-    ProcessBuilder builder = script("test");
+  void aLintFindingFailsTheLongTierBeforeMavenStarts() throws Exception {
+    ProcessBuilder builder = script("test", "--long");
     builder.environment().put("FAKE_LINT", "1");
     assertThat(run(builder).exitCode()).isEqualTo(1);
     assertThat(calls()).isEmpty();
@@ -281,32 +280,6 @@ class ScriptTest {
   }
 
   @Test
-  void testRunsMavensVerifyWithItsArgumentsAndExitCode() throws Exception {
-    ProcessBuilder builder = script("test", "-pl", "cli");
-    builder.environment().put("FAKE_EXIT", "3");
-    assertThat(run(builder).exitCode()).isEqualTo(3);
-    assertThat(Files.readString(calls)).isEqualTo("mvn -B -T 3 verify -pl cli\n");
-  }
-
-  @Test
-  void theUnitTestsStopBeforeFailsafeAndNeedNeitherLinuxNorABrowser() throws Exception {
-    Files.delete(bin.resolve("uname"));
-    ProcessBuilder builder = script("test", "--unit", "-pl", "cli");
-    builder.environment().put("FAKE_EXIT", "3");
-    Run run = run(builder);
-    assertThat(run.exitCode()).isEqualTo(3);
-    assertThat(run.err()).doesNotContain("chromium");
-    assertThat(Files.readString(calls)).isEqualTo("mvn -B -T 2 -Dfast test -pl cli\n");
-  }
-
-  @Test
-  void theContainersFlagEnablesContainerTests() throws Exception {
-    run(script("test", "--containers", "-pl", "a b"));
-    assertThat(Files.readString(calls))
-        .isEqualTo("mvn -B -T 3 verify -Dhookline.containers=true -pl a b\n");
-  }
-
-  @Test
   void aMissingToolIsReportedInOneLine() throws Exception {
     Files.delete(bin.resolve("npm"));
     assertMissing(run(script("up")), "npm is missing");
@@ -362,7 +335,6 @@ class ScriptTest {
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.out()).isEmpty();
     assertThat(run.err().lines().toList())
-        .filteredOn(line -> !line.contains("running all tests"))
         .singleElement()
         .asString()
         .startsWith("hookline: ")

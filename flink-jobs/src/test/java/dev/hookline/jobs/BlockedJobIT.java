@@ -41,7 +41,6 @@ import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.test.junit5.InjectMiniCluster;
 import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +85,6 @@ class BlockedJobIT {
   }
 
   /** The sink retries code 241, an exceeded memory limit, without a restart. */
-  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

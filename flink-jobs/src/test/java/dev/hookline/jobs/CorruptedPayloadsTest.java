@@ -17,9 +17,11 @@ import dev.hookline.provider.Providers;
 import dev.hookline.provider.WebhookNormalizer;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Providers turn any body into values that fit their columns. No server is needed for that. */
+@Tag("bulk")
 class CorruptedPayloadsTest {
 
   private static final Normalizer NORMALIZER = new WebhookNormalizer(TestEvent.LATENESS);

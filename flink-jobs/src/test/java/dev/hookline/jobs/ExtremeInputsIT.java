@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No input stops another: extreme inputs through the whole job into ClickHouse. */
@@ -78,7 +77,6 @@ class ExtremeInputsIT extends PipelineFixture {
 
   /** {@link CorruptedPayloadsTest} checks the same mutants without servers. */
   @Test
-  @Tag("long")
   void everyMutantEndsAsOneRowOrOneReject() throws Exception {
     int mutants = 400;
     startFrom(null);

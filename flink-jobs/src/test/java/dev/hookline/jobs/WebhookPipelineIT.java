@@ -13,7 +13,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole job, from the topic to the tables. */
@@ -165,7 +164,6 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
-  @Tag("long")
   void failsOnARecreatedTopicUntilStartedWithoutState() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
@@ -203,7 +201,6 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
-  @Tag("long")
   void failsWhenTheTopicIsRecreatedWhileTheJobRuns() throws Exception {
     append(merged("a", now));
     awaitEvents(1);

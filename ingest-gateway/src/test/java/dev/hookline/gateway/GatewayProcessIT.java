@@ -38,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -203,7 +202,6 @@ class GatewayProcessIT {
    * scenario is retried with a new gateway and delivery.
    */
   @Test
-  @Tag("long")
   void sigtermFinishesInFlightRequestsAndAcceptsNoNewOnes() throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {

@@ -30,7 +30,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
  * for each row, and each is stopped at its point. Then the worker, PostgreSQL and Kafka get
  * SIGKILL. The next worker has another locale and time zone.
  */
-@Tag("long")
 class WorkerCrashIT {
   @RegisterExtension
   static final ServersExtension STACK =

@@ -1,7 +1,6 @@
 package dev.hookline.chaos.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +10,7 @@ import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.standalone.servers.launch.CommandOutput;
-import dev.hookline.standalone.servers.process.Executables;
+import dev.hookline.testsupport.junit.CondaProgram;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,11 +41,13 @@ class ChartTest {
   private static final String EVERY_OPTION =
       "--values=" + ROOT.resolve("chaos-tests/src/test/resources/kubernetes/every-option.yaml");
 
+  private static Path helm;
+
   @TempDir Path directory;
 
-  @BeforeEach
-  void needsHelm() {
-    assumeTrue(Executables.find("helm").isPresent(), "helm is not on the PATH");
+  @BeforeAll
+  static void findHelm() {
+    helm = new CondaProgram("helm", "kubernetes-helm", "4.2.0").findOrSkip();
   }
 
   @Test
@@ -214,7 +215,7 @@ class ChartTest {
   }
 
   private CommandOutput helm(String action, String... options) {
-    List<String> command = new ArrayList<>(List.of("helm", action));
+    List<String> command = new ArrayList<>(List.of(helm.toString(), action));
     command.addAll(
         action.equals("lint") ? List.of(CHART, EXAMPLE) : List.of("hookline", CHART, EXAMPLE));
     command.addAll(List.of(options));

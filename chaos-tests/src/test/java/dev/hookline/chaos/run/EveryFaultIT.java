@@ -3,11 +3,9 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.Resource;
 import java.util.Comparator;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Injects each kind of fault that needs one broker and loses no data, on one stack. */
-@Tag("long")
 class EveryFaultIT {
 
   /** The job's faults take longest, so each of them starts a step that shorter faults join. */

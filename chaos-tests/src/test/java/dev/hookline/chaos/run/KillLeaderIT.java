@@ -1,11 +1,9 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.FaultKind;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the only fault that needs three brokers. */
-@Tag("long")
 class KillLeaderIT {
 
   static final Schedule SCHEDULE = ShortSchedules.inSequence(2, FaultKind.KILL_LEADER);

@@ -14,12 +14,10 @@ import java.net.URI;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Verifies that the check of the breakable view can fail. No passing chaos run shows that. */
-@Tag("long")
 class BreakableViewIT {
 
   @RegisterExtension

@@ -29,7 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Another program fills the disk during inserts. The engine only checks for 1 MiB of free space
  * before a block, and reports success even if the write then fails.
  */
-@Tag("long")
 class FullDiskIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -31,14 +31,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code hookline up} of this build, plus one migration, on the data of each release. */
-@Tag("long")
 class UpgradeIT {
 
   /** The last two statements leave a column of the facts as empty as a new one is. */

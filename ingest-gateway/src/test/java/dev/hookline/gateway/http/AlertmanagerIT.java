@@ -33,12 +33,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's Alertmanager notifies a gateway that is down when alerts fire, and when one ends. */
-@Tag("long")
 class AlertmanagerIT extends RunningGateway {
 
   private static final String PROGRAM = "prometheus-alertmanager";

@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -151,7 +150,6 @@ class DegradationIT {
    * Uses the default request timeout. With its own default, the producer would wait two minutes.
    */
   @Test
-  @Tag("long")
   void withoutTheBrokerReturns503AndReleasesTheClaimSoARedeliveryIsAccepted() throws Exception {
     gateway.close();
     start(Configs.withRequestTimeout(config(), "8s"));

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CasesTest {
 
   static List<String> cases() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("src/test/resources/cases"))) {
+    try (Stream<Path> files =
+        Files.list(
+            Path.of(
+                System.getProperty("hookline.root"), "metrics/facts/src/test/resources/cases"))) {
       return files
           .map(file -> file.getFileName().toString().replace(".json", ""))
           .sorted()

@@ -17,9 +17,11 @@ import dev.hookline.model.Repository;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule that takes quadratic time or recurses does not get through this history. */
+@Tag("bulk")
 class LargeMonorepoTest {
   private static final int PULL_REQUESTS = Integer.getInteger("pullRequests", 20_000);
   private static final int SERVICES = 50;

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the delivery rules with what git says about public repositories. */
+@Tag("bulk")
 class RealHistoriesTest {
   @ParameterizedTest
   @ValueSource(
@@ -36,7 +38,11 @@ class RealHistoriesTest {
         "squash-merges"
       })
   void findsTheDeploymentsThatGitFindsInAnyOrder(String name) throws IOException {
-    Path folder = Path.of("src/test/resources/histories", name);
+    Path folder =
+        Path.of(
+            System.getProperty("hookline.root"),
+            "metrics/facts/src/test/resources/histories",
+            name);
     Path file = folder.resolve("catalog.yaml");
     Catalog catalog = TestCatalogs.parse(Files.exists(file) ? Files.readString(file) : "");
     List<ModelObject> objects =

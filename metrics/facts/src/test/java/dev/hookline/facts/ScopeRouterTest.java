@@ -21,8 +21,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("bulk")
 class ScopeRouterTest {
   private static final Instant NOON = Instant.parse("2026-11-02T12:00:00Z");
 

@@ -41,7 +41,8 @@ public final class TestObjects {
   public static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 
   private static final Path MIGRATIONS =
-      Path.of("../../clickhouse-schema/src/main/resources/migrations");
+      Path.of(
+          System.getProperty("hookline.root"), "clickhouse-schema/src/main/resources/migrations");
   private static final Pattern TABLE =
       Pattern.compile("(?ms)^CREATE TABLE [^.]*\\.(\\w+)$.*?^ORDER BY \\(?([^)\\n]*)");
   private static final Pattern RELATIVE_TIME = Pattern.compile("\\{now([+-]\\d+)}");

@@ -11,11 +11,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Measures how often the method is wrong, and prints the rates that docs/read/findings.md has. */
+@Tag("bulk")
 class ErrorRatesTest {
 
   private static final int TRIALS = 300;

@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares GitLab's webhooks with its import. Each history reaches several organisations. */
-@Tag("long")
 class GitLabImportIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -285,7 +283,11 @@ class GitLabImportIT {
 
   @Test
   void theFakeServerHasOnlyFieldsThatGitLabHasAndThatTheQueriesSelect() throws IOException {
-    String fields = Files.readString(Path.of("src/test/resources/gitlab-fields.txt"));
+    String fields =
+        Files.readString(
+            Path.of(
+                System.getProperty("hookline.root"),
+                "operations/importer/src/test/resources/gitlab-fields.txt"));
     assertThat(SERVED_FIELDS)
         .hasSizeGreaterThan(100)
         .isSubsetOf(PathTree.paths(fields.replaceAll("(?m)^(#.*)?\n", "")));

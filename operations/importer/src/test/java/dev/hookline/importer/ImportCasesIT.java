@@ -48,7 +48,8 @@ class ImportCasesIT {
   private static final Instant NOW = Instant.parse("2026-09-01T00:00:00Z");
 
   private static final Duration WEEK = Duration.ofDays(7);
-  private static final Path CASES = Path.of("src/test/resources/cases");
+  private static final Path CASES =
+      Path.of(System.getProperty("hookline.root"), "operations/importer/src/test/resources/cases");
   private static final Map<String, List<String>> SKIPPED = new HashMap<>();
 
   @TempDir private static Path directory;

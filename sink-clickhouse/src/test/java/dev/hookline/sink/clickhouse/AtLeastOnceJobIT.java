@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.time.Duration;
 import org.apache.flink.api.common.JobStatus;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** At least once in a job whose server or task fails. */
@@ -15,7 +14,6 @@ class AtLeastOnceJobIT extends SinkJobRun {
   private static final Duration NEVER = Duration.ofHours(1);
 
   @Test
-  @Tag("long")
   void everyRowOnceWhenTheServerIsKilledAndRestarted() throws Exception {
     start(CHECKPOINT_INTERVAL, 2, ROWS, null, atLeastOnce(), -1);
     awaitRowsInTable();

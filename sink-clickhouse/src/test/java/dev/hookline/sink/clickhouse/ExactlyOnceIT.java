@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>{@link SinkHarness} runs Flink's operators against the real engine, and the test decides when
  * a checkpoint completes and when the task crashes.
  */
+@Tag("core")
 class ExactlyOnceIT {
   @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
 

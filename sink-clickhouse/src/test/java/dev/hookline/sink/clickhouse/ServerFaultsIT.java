@@ -12,7 +12,6 @@ import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -78,7 +77,6 @@ class ServerFaultsIT {
   }
 
   @Test
-  @Tag("long")
   void everyBlockOnceWhenTheServerIsKilledDuringACommit() throws Exception {
     EmbeddedClickHouse engine = SERVER.engine();
     try (SinkHarness sink = SinkHarness.start(sink())) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,7 +93,6 @@ class ViewFaultsIT {
   }
 
   @Test
-  @Tag("long")
   void everyBlockOnceWhenTheServerIsKilledWhileItFillsTheViews() throws Exception {
     EmbeddedClickHouse engine = SERVER.engine();
     table.prepareSlowViews();

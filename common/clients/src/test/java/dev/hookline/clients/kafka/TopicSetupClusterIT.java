@@ -16,12 +16,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The topics of three brokers, one of which is down. */
-@Tag("long")
 class TopicSetupClusterIT {
 
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");

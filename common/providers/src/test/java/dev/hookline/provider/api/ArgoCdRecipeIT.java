@@ -24,13 +24,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the recipe of docs/connect/api.md in Argo CD's notification engine, without a cluster. */
-@Tag("long")
 class ArgoCdRecipeIT {
   private static final String SHA = "3f9c2ab0".repeat(5);
   private static final String APPLICATION =

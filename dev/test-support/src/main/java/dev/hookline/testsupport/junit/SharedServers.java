@@ -29,10 +29,7 @@ final class SharedServers {
               "test-servers-" + ProcessHandle.current().pid()));
   private final Map<ServerType, ManagedService> running = new EnumMap<>(ServerType.class);
 
-  /**
-   * The instance of this JVM, closed at its end. JUnit's own store does not work here: with several
-   * JVMs Maven starts a JUnit run for each class.
-   */
+  /** The instance of this JVM, closed at its end. */
   static synchronized SharedServers instance() {
     if (instance == null) {
       SharedServers servers = new SharedServers();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the links that an imported clone gives with those of {@code git tag --contains}. */
+@org.junit.jupiter.api.Tag("bulk")
 class CloneOracleTest {
 
   private static final Origin GIT = new Origin(TestObjects.ORG, "git", "import", 1);

@@ -24,11 +24,13 @@ import java.util.Random;
 import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
 import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
 import org.eclipse.jgit.lib.Repository;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** After each webhook, the rows of a continued computation equal those of a new computation. */
+@Tag("bulk")
 class DeliveryComputationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 1);
   private static final int MAX_STEPS = Integer.getInteger("steps", 60);

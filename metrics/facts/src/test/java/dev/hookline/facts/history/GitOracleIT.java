@@ -1,11 +1,9 @@
 package dev.hookline.facts.history;
 
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@link GitOracleTest} with more histories, which takes minutes. */
-@Tag("long")
 class GitOracleIT {
 
   @Test

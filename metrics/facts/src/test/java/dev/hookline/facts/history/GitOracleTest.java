@@ -32,9 +32,11 @@ import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the links that webhooks give with git's, in random histories. */
+@Tag("bulk")
 class GitOracleTest {
 
   private static final int STEPS = 120;

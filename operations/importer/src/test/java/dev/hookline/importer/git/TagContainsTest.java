@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the import, the provider and the facts together with {@code git tag --contains}. */
+@Tag("bulk")
 class TagContainsTest {
 
   @Test

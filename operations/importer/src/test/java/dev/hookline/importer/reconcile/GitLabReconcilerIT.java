@@ -23,7 +23,6 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GitLabReconcilerIT extends SmallOrganisation {
@@ -144,7 +143,6 @@ class GitLabReconcilerIT extends SmallOrganisation {
   }
 
   @Test
-  @Tag("long")
   void aRunCostsTwoRequestsForEachProjectHookWhateverItsHistory() throws Exception {
     IntStream.range(1, 100).forEach(this::deliver);
     reconcileAfter(60);

@@ -18,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +62,6 @@ class RowRewriteIT {
   }
 
   @Test
-  @Tag("long")
   void aKillBeforeEachWriteAndARerunChangeEachRowOnce() throws IOException {
     createTable("MergeTree");
     int kills = 0;

@@ -14,12 +14,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("long")
 class FlinkClusterIT {
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "flink");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -40,7 +38,10 @@ class FlinkClusterIT {
   void compileTheJob() throws IOException {
     directory = new DataDirectory(temp.resolve("data"));
     written = temp.resolve("written.txt");
-    Path source = Path.of("src/test/resources/jobs/CountingJob.java");
+    Path source =
+        Path.of(
+            System.getProperty("hookline.root"),
+            "standalone/supervisor/src/test/resources/jobs/CountingJob.java");
     job =
         FlinkJob.of(JobJar.compile(source, LIB, temp.resolve("job")))
             .withArgs("--config", written.toString())

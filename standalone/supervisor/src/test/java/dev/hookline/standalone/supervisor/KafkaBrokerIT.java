@@ -33,7 +33,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,7 +61,6 @@ class KafkaBrokerIT {
   }
 
   @Test
-  @Tag("long")
   void keepsEveryConfirmedRecordOverAKillAndARestart() throws Exception {
     createTopic("kept", Map.of());
     Set<String> confirmed = new HashSet<>();

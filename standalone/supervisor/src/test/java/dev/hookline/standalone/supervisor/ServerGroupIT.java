@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +34,6 @@ class ServerGroupIT {
    * stack starts on what they left, on the same ports, and stops in reverse order.
    */
   @Test
-  @Tag("long")
   void nothingOutlivesAStarterThatIsKilledAndTheNextOneStartsOnItsData() throws Exception {
     DataDirectory directory = new DataDirectory(data);
     Path output = data.resolve("starter.out");

@@ -25,8 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.TestReporter;
 
 /**
  * End-to-end test of the archive on an empty home. The demo sends valid, duplicate and invalid
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.TestClassOrder;
  * be stored once, and counted once in rows, hourly activity and the insert-counting view.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Tag("core")
 class DemoIT {
 
   static final int EVENTS = 600;
@@ -126,8 +129,8 @@ class DemoIT {
   }
 
   @Test
-  void everyAcknowledgedDeliveryIsCountedOnceThoughATaskManagerDiesInACheckpoint()
-      throws IOException {
+  void everyAcknowledgedDeliveryIsCountedOnceThoughATaskManagerDiesInACheckpoint(
+      TestReporter reporter) throws IOException {
     assertThat(output()).contains("demo passed:", "web page    http://127.0.0.1:");
     JsonNode demo =
         new ObjectMapper()
@@ -181,5 +184,15 @@ class DemoIT {
     assertThat(audit.path("view_cells").asInt()).isPositive();
     assertThat(Files.readAllLines(HOME.resolve("demo-history.jsonl")))
         .hasSizeGreaterThanOrEqualTo(EVENTS + EVENTS / 20);
+    reporter.publishEntry(
+        "headline",
+        "exactly once: %s acknowledged, %s redelivered, %s kill in a checkpoint; %s rows, %s lost, %s duplicates"
+            .formatted(
+                demo.path("acknowledged"),
+                demo.path("redelivered"),
+                demo.path("taskmanager_kills"),
+                audit.path("rows"),
+                audit.path("lost"),
+                audit.path("duplicates")));
   }
 }

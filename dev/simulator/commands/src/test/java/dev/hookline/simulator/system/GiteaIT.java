@@ -13,6 +13,7 @@ import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.simulator.system.GiteaOracle.Change;
 import dev.hookline.simulator.system.GiteaOracle.Release;
 import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.testsupport.junit.CondaProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,14 +28,12 @@ import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A team works in a real Gitea, which sends its webhooks to a local stack. Hookline's results must
  * equal those from git and Gitea's API, although a TaskManager is killed.
  */
-@Tag("long")
 class GiteaIT {
 
   private static final Path HOME =
@@ -54,7 +53,7 @@ class GiteaIT {
 
   @Test
   void linksAndTimesEqualThoseOfGitAndGiteaAndEachLiveChangeGetsOneComment() throws Exception {
-    Path program = GiteaProgram.findOrSkip();
+    Path program = new CondaProgram("gitea", "gitea", "1.25.5").findOrSkip();
     Homes.empty(HOME);
     gitea = new GiteaServer(program, HOME.resolve("gitea.log"));
     gitea.createUsers();

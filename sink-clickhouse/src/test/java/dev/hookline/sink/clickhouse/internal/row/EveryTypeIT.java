@@ -10,7 +10,9 @@ class EveryTypeIT extends EveryTypeContract {
 
   @BeforeContainer
   static void start() {
-    Path directory = Path.of("target", "every-type-" + ProcessHandle.current().pid());
+    Path directory =
+        Path.of(
+            System.getProperty("java.io.tmpdir"), "every-type-" + ProcessHandle.current().pid());
     engine = EmbeddedClickHouse.startForTests(directory);
     connect(engine);
   }

@@ -24,7 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,7 +56,6 @@ class CrashIT {
    * another token.
    */
   @Test
-  @Tag("long")
   void keepsAcknowledgedBlocksAndDuplicatesNoneAfterAKill() throws Exception {
     writer.ok(
         "CREATE TABLE crash.blocks (block UInt32, row UInt32) ENGINE = MergeTree ORDER BY (block, row)"
@@ -129,7 +127,6 @@ class CrashIT {
   }
 
   @Test
-  @Tag("long")
   void shutsDownCleanlyOnSigterm() {
     server.restart(); // closes idle connections, which would force the exit after 5 s
     server.close();
@@ -154,7 +151,6 @@ class CrashIT {
   }
 
   @Test
-  @Tag("long")
   void exitsIfItCannotListen() throws IOException {
     server.kill();
     try (var other = new ServerSocket(server.port(), 1, InetAddress.getLoopbackAddress())) {

@@ -1,4 +1,4 @@
-package dev.hookline.simulator.system;
+package dev.hookline.testsupport.junit;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -11,33 +11,34 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Finds Gitea on the PATH, or installs it from conda-forge into the cache. */
-final class GiteaProgram {
+/**
+ * A program that a test finds on the PATH, or installs from conda-forge into the cache.
+ *
+ * @param condaPackage the package that has the program; it is installed without its dependencies
+ */
+public record CondaProgram(String name, String condaPackage, String version) {
 
-  private static final String VERSION = "1.25.5";
   private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(3);
 
-  private GiteaProgram() {}
-
-  /** Returns the program's file. If Gitea cannot run here, skips the test with the reason. */
-  static Path findOrSkip() {
+  /**
+   * Returns the program's file. If the program is not available, skips the test with the reason.
+   */
+  public Path findOrSkip() {
     try {
-      Executables.require("git", "install it");
-      return Executables.find("gitea").orElseGet(GiteaProgram::cached);
+      return Executables.find(name).orElseGet(this::cached);
     } catch (StandaloneException e) {
-      return abort("Gitea is not available: " + e.getMessage());
+      return abort(name + " is not available: " + e.getMessage());
     }
   }
 
-  private static Path cached() {
-    Path directory = CacheDirectory.path().resolve("gitea-" + VERSION);
-    return CachedDirectory.get(directory, System.out::println, GiteaProgram::install)
-        .resolve("gitea");
+  private Path cached() {
+    Path directory = CacheDirectory.path().resolve(name + "-" + version);
+    return CachedDirectory.get(directory, System.out::println, this::install).resolve(name);
   }
 
-  /** The program needs only the system's C library and git, so it is installed alone. */
-  private static Path install(Path work) {
-    Path micromamba = Executables.require("micromamba", "install it, or put gitea on the PATH");
+  private Path install(Path work) {
+    Path micromamba =
+        Executables.require("micromamba", "install it, or put " + name + " on the PATH");
     Path prefix = work.resolve("environment");
     List<String> command =
         List.of(
@@ -49,7 +50,7 @@ final class GiteaProgram {
             "--prefix=" + prefix,
             "--override-channels",
             "--channel=conda-forge",
-            "gitea=" + VERSION);
+            condaPackage + "=" + version);
     CommandOutput output = CommandOutput.of(work, INSTALL_TIMEOUT, command);
     if (output.exitCode() != 0) {
       throw new StandaloneException("micromamba failed: " + output.text());

@@ -1,0 +1,64 @@
+package dev.hookline.testreport;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.testreport.Result.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What one JVM of the launcher has left in its directory.
+ *
+ * @param results the last result of each test and container
+ * @param flaky the tests that failed, and passed when they ran again
+ */
+record JvmRun(Path log, List<Result> results, List<Result> flaky) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Reads a directory. If the JVM ended early, the results have one more failure for that. */
+  static JvmRun read(Path directory) throws IOException {
+    Map<String, Result> latest = new LinkedHashMap<>();
+    List<Result> flaky = new ArrayList<>();
+    for (String line : Files.readAllLines(directory.resolve("results.jsonl"))) {
+      Result result = JSON.readValue(line, Result.class);
+      latest.remove(result.id());
+      latest.put(result.id(), result);
+      if (result.status() == Status.FAILED) {
+        flaky.add(result);
+      }
+    }
+    flaky.removeIf(failure -> latest.get(failure.id()).status() != Status.PASSED);
+    List<Result> results = new ArrayList<>(latest.values());
+    String exitCode = Files.readString(directory.resolve("exit-code")).strip();
+    Result running =
+        results.stream()
+            .filter(result -> result.status() == Status.STARTED)
+            .reduce((outer, inner) -> inner)
+            .orElse(null);
+    if (running != null) {
+      results.add(crash(running.className(), running.name(), exitCode));
+    } else if (!exitCode.equals("0")
+        && results.stream().noneMatch(result -> result.status() == Status.FAILED)) {
+      results.add(crash(directory.getFileName().toString(), "", exitCode));
+    }
+    return new JvmRun(directory.resolve("output.log"), results, flaky);
+  }
+
+  private static Result crash(String className, String name, String exitCode) {
+    String text =
+        switch (exitCode) {
+          case "2" -> "The launcher found no test, or rejected its arguments.";
+          case "124" -> "The JVM did not end within its time limit.";
+          default -> "The JVM ended unexpectedly, with exit code " + exitCode + ".";
+        };
+    return new Result("crash", className, name, false, Status.FAILED, 0, text);
+  }
+
+  List<Result> failures() {
+    return results.stream().filter(result -> result.status() == Status.FAILED).toList();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.hookline.testreport;
+
+/**
+ * One line of a results file. A later line with the same id replaces an earlier line.
+ *
+ * @param id JUnit's unique id of the test or its container
+ * @param className the qualified name of the top-level class, or the name of the test engine
+ * @param name the display names below that class; empty for the class itself
+ * @param isTest false for a container, such as a class
+ * @param text the failure, the reason for a skip, or the headline that a passed test has published
+ */
+record Result(
+    String id,
+    String className,
+    String name,
+    boolean isTest,
+    Status status,
+    long millis,
+    String text) {
+
+  enum Status {
+    STARTED,
+    PASSED,
+    FAILED,
+    SKIPPED
+  }
+
+  String simpleClassName() {
+    return className.substring(className.lastIndexOf('.') + 1);
+  }
+
+  String title() {
+    return simpleClassName() + (name.isEmpty() ? "" : " > " + name);
+  }
+
+  /** Tells whether this is the result of a class or of something in it, and not of an engine. */
+  boolean hasClass() {
+    return className.contains(".");
+  }
+}
