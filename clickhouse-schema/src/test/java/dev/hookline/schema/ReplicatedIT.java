@@ -84,7 +84,7 @@ class ReplicatedIT {
             "CREATE VIEW IF NOT EXISTS d.v AS (SELECT 1) COMMENT 'c'",
             "CREATE MATERIALIZED VIEW IF NOT EXISTS d.v TO d.t AS (SELECT 1) COMMENT 'c'",
             "ALTER TABLE d.v MODIFY QUERY SELECT 1",
-            "EXCHANGE TABLES d.a AND d.b",
+            "CREATE OR REPLACE VIEW d.v AS (SELECT 1) COMMENT 'c'",
             "DROP VIEW IF EXISTS d.`v`",
             "ALTER USER u MODIFY SETTINGS insert_quorum = 'auto'")) {
       all.add(ClusterDdl.rewrite(sql, "one"));

@@ -130,13 +130,7 @@ class ViewMigrationIT {
   void onlyOurViewsAreDroppedOrReplaced() {
     install(ALL, TOTAL, REPORT);
     database.run("CREATE VIEW DB.mine AS SELECT 42");
-    String definition =
-        database
-            .rows(
-                "SELECT create_table_query FROM system.tables"
-                    + " WHERE database = 'DB' AND name = 'v_report'")
-            .get(0);
-    database.run(definition.replaceFirst("v_report", "my_copy"));
+    database.run(definition("v_report").replaceFirst("v_report", "my_copy"));
 
     assertThat(database.migrate(TABLES, List.of(ALL)).droppedViews())
         .containsExactly("v_report", "v_total");
@@ -147,7 +141,7 @@ class ViewMigrationIT {
   }
 
   @Test
-  void aFailedRunKeepsTheOldViewAndTheNextRunCleansUp() {
+  void aFailedRunKeepsTheOldViewAndTheNextRunReplacesIt() {
     install(ALL, TOTAL);
     View doubled = plain("v_all", "SELECT x * 2 AS x FROM ${database}.t");
     View failing = total("sum(no_such_column) AS total");
@@ -156,12 +150,21 @@ class ViewMigrationIT {
         .hasMessageContaining("views/v_total.sql")
         .hasMessageContaining("no_such_column");
     assertThat(sql("SELECT * FROM DB.v_total")).as("over the new v_all").isEqualTo("6");
-    assertThat(views()).as("with the old v_all").hasSize(3);
+    assertThat(views()).containsExactly("v_all", "v_total");
 
     assertThat(database.migrate(TABLES, List.of(doubled, TOTAL)).appliedViews())
         .containsExactly("views/v_total.sql");
     assertThat(sql("SELECT * FROM DB.v_total")).isEqualTo("6");
     assertThat(views()).containsExactly("v_all", "v_total");
+  }
+
+  @Test
+  void aTemporaryViewOfAnEarlierReleaseIsDropped() {
+    install(ALL);
+    database.run(definition("v_all").replaceFirst("v_all", "v_all__tmp_0a1b2c3d"));
+
+    assertThat(database.migrate(TABLES, List.of(ALL)).droppedViews()).isEmpty();
+    assertThat(views()).containsExactly("v_all");
   }
 
   @Test
@@ -185,7 +188,7 @@ class ViewMigrationIT {
       assertThat(sql("SHOW CREATE DB.fill")).contains("x + " + limit + " AS x");
       assertThat(views()).containsExactly("fill", "v_all", "v_report", "v_total");
     }
-    assertThat(limit).as("statements of a complete run").isGreaterThan(10);
+    assertThat(limit).as("statements of a complete run").isGreaterThanOrEqualTo(9);
   }
 
   /** Migrates through a proxy that passes only so many statements. */
@@ -294,6 +297,12 @@ class ViewMigrationIT {
   private ClickHouseClient client() {
     MigrationSettings server = database.settings();
     return new ClickHouseClient(server.endpoint(), server.user(), server.password(), "default");
+  }
+
+  private String definition(String view) {
+    String query =
+        "SELECT create_table_query FROM system.tables WHERE database = 'DB' AND name = '%s'";
+    return database.rows(query.formatted(view)).get(0);
   }
 
   private List<String> views() {

@@ -25,7 +25,7 @@ public final class ClusterDdl {
           "CREATE (?:DATABASE|TABLE|USER|VIEW|MATERIALIZED VIEW) IF NOT EXISTS [\\w.]+"
               + "|DROP (?:TABLE|VIEW) IF EXISTS [\\w.`]+"
               + "|ALTER (?:TABLE|USER) [\\w.]+"
-              + "|EXCHANGE TABLES [\\w.]+ AND [\\w.]+"
+              + "|CREATE OR REPLACE VIEW [\\w.]+"
               + "|GRANT|REVOKE");
 
   private static final Pattern ENGINE =

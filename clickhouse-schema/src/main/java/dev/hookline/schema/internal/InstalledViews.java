@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 final class InstalledViews {
 
-  /** Separates a view's name from the random suffix of its temporary copy. */
+  /** Marks the temporary copy of a view. A failed run of 0.2.0 or earlier may have left one. */
   static final String TEMPORARY = "__tmp_";
 
   private static final Pattern COMMENT =

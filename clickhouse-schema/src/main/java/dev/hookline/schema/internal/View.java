@@ -130,10 +130,22 @@ public record View(String name, Kind kind, String clauses, String select) {
     return new View(name, kind, columns.toString(), select);
   }
 
-  /** Returns the statement that creates it under a name, with the placeholder {@code comment}. */
-  String create(String viewName) {
+  /** Returns the statement that creates the view, with the placeholder {@code comment}. */
+  String create() {
+    return statement(
+        kind == Kind.PLAIN
+            ? "CREATE VIEW IF NOT EXISTS"
+            : "CREATE MATERIALIZED VIEW IF NOT EXISTS");
+  }
+
+  /** Returns the statement that replaces a plain view, with the placeholder {@code comment}. */
+  String replace() {
+    return statement("CREATE OR REPLACE VIEW");
+  }
+
+  private String statement(String command) {
     // Without the parentheses, COMMENT could be read as an alias.
-    return "CREATE %sVIEW IF NOT EXISTS ${database}.%s%s AS (\n%s\n) COMMENT ${comment}"
-        .formatted(kind == Kind.PLAIN ? "" : "MATERIALIZED ", viewName, clauses, select);
+    return "%s ${database}.%s%s AS (\n%s\n) COMMENT ${comment}"
+        .formatted(command, name, clauses, select);
   }
 }

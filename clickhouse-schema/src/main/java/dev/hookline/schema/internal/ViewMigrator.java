@@ -12,16 +12,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Makes the views of a database match their files.
  *
- * <p>A new definition is built under a temporary name and then exchanged with the old one, so a
- * reader sees one or the other. A process that dies leaves at most temporary views, which the next
- * run drops. Two processes may both replace a view, with the same result.
+ * <p>In an Atomic database, {@code CREATE OR REPLACE VIEW} is atomic: a reader sees the old view or
+ * the new view. Two processes may both replace a view, with the same result.
  */
 public final class ViewMigrator {
 
@@ -61,29 +59,20 @@ public final class ViewMigrator {
     for (View file : views) {
       View view = file.withColumnsFrom(columns);
       List<Object> inputs = view.references().stream().map(definitions::get).toList();
-      String checksum = ContentHash.of((view.create(view.name()) + inputs).getBytes(UTF_8));
+      String checksum = ContentHash.of((view.create() + inputs).getBytes(UTF_8));
       definitions.put(view.name(), checksum);
       String comment = InstalledViews.comment(view, checksum);
-      if (installed.get(view.name()).comment().equals(comment)) {
-        continue;
-      }
-      try {
+      if (!installed.get(view.name()).comment().equals(comment)) {
         install(view, template.text("comment", comment), installed.exists(view.name()));
         applied.add(view.path());
         LOG.info("Applied {}", view.path());
-      } catch (MigrationException e) {
-        // Another process may have finished first, and dropped our temporary view.
-        if (!e.isRejected()
-            || !new InstalledViews(client).get(view.name()).comment().equals(comment)) {
-          throw e;
-        }
       }
     }
     return applied;
   }
 
   /**
-   * Drops temporary views, and managed views that have no file. Call it after {@link #apply}.
+   * Drops the managed views that have no file. Call it after {@link #apply}.
    *
    * @return the names of the dropped views, except temporary views
    */
@@ -117,30 +106,18 @@ public final class ViewMigrator {
 
   private void install(View view, SqlTemplate filledTemplate, boolean exists) {
     if (!exists) {
-      run(view, filledTemplate, view.create(view.name()));
+      run(view, filledTemplate, view.create());
     } else if (view.kind() == View.Kind.INCREMENTAL) {
       // Two views would both see an insert, and a gap between them would miss one.
       String alter = "ALTER TABLE ${database}." + view.name();
       run(view, filledTemplate, alter + " MODIFY QUERY " + view.select());
       run(view, filledTemplate, alter + " MODIFY COMMENT ${comment}");
     } else {
-      replace(view, filledTemplate);
+      run(view, filledTemplate, view.replace());
     }
   }
 
-  private void replace(View view, SqlTemplate filledTemplate) {
-    // With a shared name, the exchange of a second process would bring the old view back.
-    String temporary =
-        view.name() + InstalledViews.TEMPORARY + UUID.randomUUID().toString().substring(0, 8);
-    run(view, filledTemplate, view.create(temporary));
-    String swap = "EXCHANGE TABLES ${database}.%s AND ${database}.%s";
-    run(view, filledTemplate, swap.formatted(temporary, view.name()));
-  }
-
-  /**
-   * Waits for running queries. A query that began before an exchange may not have opened the old
-   * view yet.
-   */
+  /** Waits for running queries. A query of a replaced view may still need an obsolete view. */
   private void awaitReaders() {
     Sql queries =
         Sql.of(
