@@ -8,15 +8,11 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
-import dev.hookline.schema.internal.View;
 import dev.hookline.schema.internal.ViewMigrator;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class Migrator {
 
   private static final Logger LOG = LoggerFactory.getLogger(Migrator.class);
-  private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 
   private final MigrationSettings settings;
   private final List<Migration> migrations;
@@ -42,28 +37,8 @@ public final class Migrator {
     this(settings, Migration.all(), View.all());
   }
 
-  /**
-   * Creates a migrator that omits the object and fact tables, which are slow to create and fill. It
-   * is for tests of events and hourly activity.
-   */
-  public static Migrator withoutObjects(MigrationSettings settings) {
-    List<Migration> migrations =
-        Migration.all().stream().takeWhile(file -> !file.name().equals("objects")).toList();
-    Set<String> available = new HashSet<>();
-    for (Migration migration : migrations) {
-      TABLE.matcher(migration.sql()).results().forEach(table -> available.add(table.group(1)));
-    }
-    List<View> views = new ArrayList<>();
-    for (View view : View.all()) {
-      if (available.containsAll(view.references())) {
-        views.add(view);
-        available.add(view.name());
-      }
-    }
-    return new Migrator(settings, migrations, views);
-  }
-
-  Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views) {
+  /** Uses the given migrations, by ascending version, and the given views. */
+  public Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views) {
     this.settings = settings;
     this.migrations = List.copyOf(migrations);
     this.views = List.copyOf(views);

@@ -4,7 +4,6 @@ import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
 import com.clickhouse.client.api.query.QuerySettings;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;

@@ -3,6 +3,7 @@ package dev.hookline.chaos.mutants;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.tables.EventSchema;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.tables.TablesReader;
@@ -11,7 +12,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
@@ -43,11 +43,10 @@ final class TrialDatabase implements AutoCloseable {
     this.clickHouse = clickHouse;
     URI server = URI.create(clickHouse.httpUrl());
     String password = clickHouse.writerPassword();
-    Migrator.withoutObjects(
-            MigrationSettings.of(
-                    server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
-                .withDatabase(name))
-        .migrate();
+    EventSchema.migrate(
+        MigrationSettings.of(
+                server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
+            .withDatabase(name));
     client = new ClickHouseClient(server, EmbeddedClickHouse.WRITER, password, name);
     Ledger.create(client);
     MergeBlocker.apply(client);

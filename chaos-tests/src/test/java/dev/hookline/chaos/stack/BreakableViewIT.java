@@ -3,10 +3,10 @@ package dev.hookline.chaos.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.chaos.tables.EventSchema;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -30,10 +30,9 @@ class BreakableViewIT {
   void create() {
     EmbeddedClickHouse server = STACK.clickHouse();
     URI uri = URI.create(server.httpUrl());
-    Migrator.withoutObjects(
-            MigrationSettings.of(
-                uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword()))
-        .migrate();
+    EventSchema.migrate(
+        MigrationSettings.of(
+            uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword()));
     // the view names this database
     sql =
         new ClickHouseClient(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hookline.chaos.tables.EventSchema;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -12,7 +13,6 @@ import dev.hookline.config.Settings;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.bootstrap.ClickHouseState;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
 import dev.hookline.schema.objects.RowBinary;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
@@ -68,7 +68,7 @@ class FullDiskIT {
             EmbeddedClickHouse.WRITER,
             server.writerPassword(),
             server.analystPassword());
-    Migrator.withoutObjects(settings).migrate();
+    EventSchema.migrate(settings);
     writer =
         new ClickHouseClient(
             URI.create(server.httpUrl()),

@@ -70,7 +70,7 @@ class TablesReaderIT {
         MigrationSettings.of(
                 uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword())
             .withDatabase(database);
-    Migrator.withoutObjects(settings).migrate();
+    EventSchema.migrate(settings);
     writer =
         new ClickHouseClient(uri, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
     analyst =

@@ -2,6 +2,7 @@ package dev.hookline.schema.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.View;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.MigrationException;
+import dev.hookline.schema.View;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.hookline.schema.internal;
+package dev.hookline.schema;
 
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.SqlFiles;
@@ -40,7 +40,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   }
 
   /** A column of a table. */
-  record Column(String name, String type, String comment) {}
+  public record Column(String name, String type, String comment) {}
 
   private static final Pattern TABLE_PROJECTION =
       Pattern.compile("SELECT \\* EXCEPT \\(([\\w, ]+)\\) FROM \\$\\{database}\\.(\\w+) FINAL");
@@ -113,7 +113,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   /**
    * Returns this view with the column list of its table, if it only hides columns of that table.
    */
-  View withColumnsFrom(Map<String, List<Column>> tables) {
+  public View withColumnsFrom(Map<String, List<Column>> tables) {
     Matcher projection = TABLE_PROJECTION.matcher(select);
     if (!clauses.isBlank() || !projection.matches() || !tables.containsKey(projection.group(2))) {
       return this;
@@ -131,7 +131,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   }
 
   /** Returns the statement that creates the view, with the placeholder {@code comment}. */
-  String create() {
+  public String create() {
     return statement(
         kind == Kind.PLAIN
             ? "CREATE VIEW IF NOT EXISTS"
@@ -139,7 +139,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   }
 
   /** Returns the statement that replaces a plain view, with the placeholder {@code comment}. */
-  String replace() {
+  public String replace() {
     return statement("CREATE OR REPLACE VIEW");
   }
 

@@ -1,4 +1,4 @@
-package dev.hookline.schema.internal;
+package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
