@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Providers turn any body into values that fit their columns. No server is needed for that. */
-@Tag("bulk")
 class CorruptedPayloadsTest {
 
   private static final Normalizer NORMALIZER = new WebhookNormalizer(TestEvent.LATENESS);
@@ -48,6 +47,7 @@ class CorruptedPayloadsTest {
   }
 
   @Test
+  @Tag("bulk")
   void everyMutantIsRejectedOrFitsItsColumnsWithinBoundedMemory() {
     ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     EventEncoder encoder = new EventEncoder(/* hourlyActivity= */ true);
