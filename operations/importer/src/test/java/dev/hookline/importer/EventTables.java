@@ -138,6 +138,12 @@ public final class EventTables implements AutoCloseable {
     return writer.text(sql, "TSV").lines().toList();
   }
 
+  /** Returns each row of a query as an object, with a field for each column. */
+  public List<JsonNode> rows(String sql) {
+    flush();
+    return writer.query(Sql.of(sql)).get("data").valueStream().toList();
+  }
+
   @Override
   public void close() {
     if (stack != null) {

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Imports the files of resources/cases, and a history for each way of shipping. */
 class ImportCasesIT {
@@ -58,10 +58,8 @@ class ImportCasesIT {
   @BeforeAll
   static void importEverything() throws IOException {
     tables = new EventTables(STACK.clickHouse(), MigratedDatabase.NAME);
-    try (Stream<Path> files = Files.list(CASES)) {
-      for (Path file : files.toList()) {
-        importCase(file.getFileName().toString().replace(".json", ""));
-      }
+    for (String name : cases()) {
+      importCase(name);
     }
     for (Way way : Way.values()) {
       importHistory(way);
@@ -74,53 +72,36 @@ class ImportCasesIT {
     tables.close();
   }
 
+  static List<String> cases() throws IOException {
+    try (Stream<Path> files = Files.list(CASES)) {
+      return files
+          .map(file -> file.getFileName().toString().replace(".json", ""))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /**
+   * A case has a {@code query} and its right {@code rows}. If the import must skip something,
+   * {@code skipped} names it, or {@code skipsSeveral} is true.
+   */
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '"',
-      textBlock =
-          """
-      deploying-job               |                         | 2026-01-01 00:06:00.000
-      fork-and-missing-field      | pull request 2          | 1 24; 3 48
-      one-deleted-issue           | issue 2                 | 2 2026-01-01 05:00:00.000
-      one-forbidden-field         | of pull request 3       | 5
-      only-inactive               |                         | 1 24; 2 24; 3 24
-      personal-account            |                         | 1
-      plan-run                    |                         | c1 before the merge; c2 counts; c3 counts
-      private-personal-repository |                         | 1
-      rerun-failed-jobs           |                         | 1 360 360 2026-01-01 00:12:00.000; 2 1800 360 2026-01-01 05:36:00.000
-      review-by-outsider          |                         | fern/open 0; fern/shop 1
-      run-touched-later           |                         | 1 0 360 2026-01-01 00:06:00.000
-      second-parent               |                         | 1 2 commit 240; 2 1 commit 4; 3 2 commit 10
-      since-old-pull-request      |                         | 1 before the first deployment; 3 24
-      too-many-releases           | each further release    | 2 2 commit; 3 3 commit
-      late-tag                    |                         | 1
-      late-merge-and-status       |                         | 1 1
-      late-deployed-branch        |                         | 2 commit
-      comments-failed-before      |                         | 1
-      field-failed-before         |                         | 1
-      name-taken-over             |                         | 2
-      vanished-commit             | commit m1               | 3
-      closed-again-without-event  |                         | 2026-01-04 00:00:00.000
-      null-objects                | *                       | deployment 1; deployment_status 1; pull_request 1; push 1; release 1
-      one-broken-repository       | *                       | 1
-      jira-corrected-later        |                         | 2026-01-03 240
-      jira-history                |                         | FERN-1 Shipped done 48 [(Queue,new,48),(Retired,done,2952)]; FERN-2 Shipped done 48 [(Queue,new,48)]; FERN-3 Queue new N []; FERN-4 Shipped done 48 [(Queue,new,5)]
-      """)
-  void aCaseGivesItsRows(String name, String skipped, String rows) throws IOException {
+  @MethodSource("cases")
+  void aCaseGivesItsRows(String name) throws IOException {
     JsonNode given = read(name);
-    if ("*".equals(skipped)) {
+    if (given.path("skipsSeveral").asBoolean()) {
       assertThat(SKIPPED.get(name))
           .hasSizeGreaterThan(1)
           .noneMatch(line -> line.contains("fern/empty"));
     } else {
       assertThat(SKIPPED.get(name))
-          .hasSize(skipped == null ? 0 : 1)
-          .allMatch(line -> line.contains(skipped + ": "));
+          .hasSize(given.has("skipped") ? 1 : 0)
+          .allMatch(line -> line.contains(text(given, "/skipped") + ": "));
     }
     String query = text(given, "/query").replace("{org}", name);
-    assertThat(String.join("; ", tables.lines(query)).replace('\t', ' ').replaceAll("[\\\\']", ""))
-        .isEqualTo(rows);
+    assertThat(tables.rows(query))
+        .as("%s: %s", name, text(given, "/why"))
+        .containsExactlyElementsOf(given.get("rows"));
   }
 
   private static JsonNode read(String name) throws IOException {
