@@ -133,7 +133,7 @@ class BlockValuesIT {
 
   @Test
   void randomRowsAreReadBackUnchanged() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     TableSchema schema =
         TableSchema.of(
