@@ -147,7 +147,8 @@ class DegradationIT {
   }
 
   /**
-   * Uses the default request timeout. With its own default, the producer would wait two minutes.
+   * Uses the default request timeout of 8 s. With its own default, the producer would wait two
+   * minutes. The limit of one minute tells the two apart, also if a busy machine stalls for 30 s.
    */
   @Test
   void withoutTheBrokerReturns503AndReleasesTheClaimSoARedeliveryIsAccepted() throws Exception {
@@ -159,8 +160,8 @@ class DegradationIT {
       long startNanos = System.nanoTime();
       Response rejected = request.send();
       assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-          .as("8 s, plus a margin for a busy machine")
-          .isLessThan(TIMEOUT);
+          .as("the time until the 503")
+          .isLessThan(Duration.ofMinutes(1));
       assertThat(rejected.status()).isEqualTo(503);
       assertThat(rejected.retryAfter()).isNotEmpty();
       assertThat(rejected.contentType()).isEqualTo("application/problem+json");

@@ -36,6 +36,9 @@ class ServerConnectionTest {
       new TargetTable("db", "events", TableSchema.of(Column.of("id", "String")), "");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+  /** How much later than its timeout an attempt may end. A busy machine can stall for 30 s. */
+  private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
   private final StubServer server = new StubServer();
   private final SealedBlock block = block(100);
   private final RecordedMetrics metrics = new RecordedMetrics();
@@ -152,26 +155,22 @@ class ServerConnectionTest {
 
   @Test
   void abortsARequestWithoutAResponse() throws Exception {
-    connection = connection(Duration.ofMillis(200));
+    Duration timeout = Duration.ofMillis(200);
+    connection = connection(timeout);
     server.then(StubServer.noResponse());
-    long started = System.nanoTime();
 
-    assertFailed(insert(block), FailureKind.OUTCOME_UNKNOWN, 0);
-
-    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
+    assertTimesOut(block, timeout);
   }
 
   @Test
   void abortsAResponseThatNeverEnds() throws Exception {
-    connection = connection(Duration.ofMillis(400));
+    Duration timeout = Duration.ofMillis(400);
+    connection = connection(timeout);
     server.then(StubServer.endlessResponse());
-    long started = System.nanoTime();
 
-    InsertOutcome outcome = insert(block);
+    Failed outcome = assertTimesOut(block, timeout);
 
-    assertFailed(outcome, FailureKind.OUTCOME_UNKNOWN, 0);
-    assertThat(((Failed) outcome).cause()).hasMessageContaining("requestTimeout PT0.4S");
-    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
+    assertThat(outcome.cause()).hasMessageContaining("requestTimeout PT0.4S");
   }
 
   /** No read timeout ends such a request: the client writes until the socket's buffers are full. */
@@ -179,16 +178,14 @@ class ServerConnectionTest {
   void abortsARequestThatTheServerDoesNotRead() throws Exception {
     SealedBlock large =
         new SealedBlock(BlockToken.source().get(), 0, 1, 1, new byte[32], new byte[14_000_000]);
-    connection = connection(Duration.ofMillis(400));
+    Duration timeout = Duration.ofMillis(400);
+    connection = connection(timeout);
     server.readNothing();
-    long started = System.nanoTime();
 
     // One more than there are threads, so each attempt must free its thread.
     for (int attempt = 0; attempt < ServerConnection.MAX_THREADS + 1; attempt++) {
-      assertFailed(insert(large), FailureKind.OUTCOME_UNKNOWN, 0);
+      assertTimesOut(large, timeout);
     }
-
-    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
   }
 
   @Test
@@ -253,6 +250,18 @@ class ServerConnectionTest {
         .hasMessageContaining("MISCONFIGURED, code 60")
         .hasMessageContaining("fix the table");
     assertThat(server.requests()).hasSize(1);
+  }
+
+  /** Asserts that an attempt waits for its timeout, and then ends with an unknown outcome. */
+  private Failed assertTimesOut(SealedBlock toInsert, Duration timeout)
+      throws InterruptedException {
+    long started = System.nanoTime();
+    InsertOutcome outcome = insert(toInsert);
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - started);
+
+    assertFailed(outcome, FailureKind.OUTCOME_UNKNOWN, 0);
+    assertThat(elapsed).isBetween(timeout, timeout.plus(MAX_DELAY));
+    return (Failed) outcome;
   }
 
   private static void assertFailed(InsertOutcome outcome, FailureKind kind, int code) {
