@@ -26,8 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends a random history in random order and in small steps to one store. After each step, the
  * stored facts must equal a computation from nothing.
  *
- * <p>A seed takes about 45 CPU seconds, so only seed 0 runs by default. After a change to the
- * store, also set {@code -Dseeds=20}. Only odd seeds have a heap so small that scopes are evicted.
+ * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds have a heap so
+ * small that scopes are evicted. Even seeds have the step with many ids, which needs a large heap.
+ * After a change to the store, set {@code -Dseeds=20}.
  */
 class FactStorePropertyIT extends FactStoreFixture {
 
@@ -58,7 +59,7 @@ class FactStorePropertyIT extends FactStoreFixture {
 
   static LongStream seeds() {
     long first = Long.getLong("firstSeed", 0);
-    return LongStream.range(first, first + Long.getLong("seeds", 1));
+    return LongStream.range(first, first + Long.getLong("seeds", 2));
   }
 
   @ParameterizedTest
@@ -73,7 +74,7 @@ class FactStorePropertyIT extends FactStoreFixture {
     Collections.shuffle(unsent, random);
     catalog(changes.catalog());
     send(unsent.size() / 2, 150);
-    assertThat(store.catchUp()).isEmpty();
+    assertThat(store.catchUp()).as("seed %d", seed).isEmpty();
 
     List<Step> plan = new ArrayList<>(List.of(Step.values()));
     plan.addAll(Collections.nCopies(PLAIN_STEPS - 1, Step.PLAIN));
@@ -87,8 +88,12 @@ class FactStorePropertyIT extends FactStoreFixture {
       assertThat(FactStore.differences(writer)).as(description).isEmpty();
       assertThat(isConsistent()).as(description).isTrue();
     }
-    assertThat(run("SELECT scope FROM fact_scopes FINAL WHERE state <> 'written'")).isEmpty();
-    assertThat(seenSteps).contains("part of delivery/", "part of ci/", "part of issues/");
+    assertThat(run("SELECT scope FROM fact_scopes FINAL WHERE state <> 'written'"))
+        .as("seed %d", seed)
+        .isEmpty();
+    assertThat(seenSteps)
+        .as("seed %d", seed)
+        .contains("part of delivery/", "part of ci/", "part of issues/");
   }
 
   private void take(Step step) {
