@@ -3,11 +3,14 @@ package dev.hookline.facts.history;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@link GitOracleTest} with more histories, which takes minutes. */
+/**
+ * Runs {@link GitOracleTest} with more histories, which takes over a minute. Before a release, set
+ * {@code -Dgit.histories=1000}.
+ */
 class GitOracleIT {
 
   @Test
-  void noLinkByCommitIsWrongInAThousandHistories() throws IOException {
-    new GitOracleTest().compare(1_000);
+  void noLinkByCommitIsWrongInManyHistories() throws IOException {
+    new GitOracleTest().compare(Integer.getInteger("git.histories", 200));
   }
 }

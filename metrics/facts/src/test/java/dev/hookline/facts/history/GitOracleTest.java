@@ -79,6 +79,8 @@ class GitOracleTest {
         RandomHistory history = RandomHistory.generate(repository, team, seed, STEPS);
         compareOnGitHub(history, team, seed);
         compareOnGitLab(history, team, seed);
+      } catch (RuntimeException e) {
+        throw new AssertionError("seed %d: %s".formatted(seed, e), e);
       }
     }
     counts.forEach((input, count) -> System.out.println(input + ": " + count));
@@ -122,7 +124,10 @@ class GitOracleTest {
     List<ChangeFact> exact = pullRequests(Catalog.DEFAULT, incomplete);
     check(oracle, seed, team + ", lost pushes, all parents", exact);
     assertThat(links(exact)).as("seed %d", seed).isEqualTo(oracle.firstDeployments());
-    assertThat(exact).extracting(row -> row.deployment().linkMethod()).doesNotContain("time");
+    assertThat(exact)
+        .as("seed %d", seed)
+        .extracting(row -> row.deployment().linkMethod())
+        .doesNotContain("time");
     assertThat(exact.stream().filter(row -> row.liveness().isLive()).map(ChangeFact::number))
         .as("live with seed %d", seed)
         .containsExactlyInAnyOrderElementsOf(oracle.pullRequestsIn(oracle.deployments().size()));
