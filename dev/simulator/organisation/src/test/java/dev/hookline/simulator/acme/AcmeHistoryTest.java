@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.simulator.organisation.Webhook;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AcmeHistoryTest {
@@ -27,5 +31,22 @@ class AcmeHistoryTest {
     }
 
     assertThat(HexFormat.of().formatHex(digest.digest())).isEqualTo(DIGEST_OF_RELEASE);
+  }
+
+  /** The demo and its test run on any day. ISO week 53 of 2026 ends on 3 January 2027. */
+  @Test
+  void theTurnOfAYearChangesNothingButTheDates() {
+    assertThat(historyOf(LocalDate.of(2027, 1, 1))).isEqualTo(historyOf(LocalDate.of(2026, 6, 19)));
+  }
+
+  /**
+   * Returns the type of each webhook up to the end of a day's week, and its time before that end.
+   */
+  private static List<String> historyOf(LocalDate day) {
+    Instant end = day.with(DayOfWeek.MONDAY).plusWeeks(1).atStartOfDay(ZoneOffset.UTC).toInstant();
+    return new AcmeHistory(day)
+        .until(end).stream()
+            .map(webhook -> webhook.eventType() + " " + Duration.between(webhook.at(), end))
+            .toList();
   }
 }
