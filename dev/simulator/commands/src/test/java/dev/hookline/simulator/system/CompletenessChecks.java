@@ -1,7 +1,7 @@
 package dev.hookline.simulator.system;
 
+import static dev.hookline.simulator.system.StackUnderTest.poll;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
@@ -90,8 +90,7 @@ abstract class CompletenessChecks {
     api.hooks.requested.forEach(webhook -> gateway.accept(EventTables.delivery("acme", webhook)));
 
     awaitEvents("reconciled");
-    await()
-        .atMost(TIMEOUT)
+    poll("the status to show the redeliveries")
         .untilAsserted(
             () ->
                 assertThat(CommandRun.of(home, "status", "--all").out())
@@ -134,8 +133,7 @@ abstract class CompletenessChecks {
   }
 
   private void awaitEvents(String repository) {
-    await()
-        .atMost(TIMEOUT)
+    poll("the events of " + repository)
         .untilAsserted(
             () ->
                 assertThat(

@@ -1,7 +1,7 @@
 package dev.hookline.simulator.system;
 
+import static dev.hookline.simulator.system.StackUnderTest.poll;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.standalone.supervisor.Home;
@@ -51,8 +51,7 @@ abstract class PipelinePageChecks {
             .results()
             .map(name -> name.group())
             .toList();
-    await()
-        .atMost(TIMEOUT)
+    poll("the metrics")
         .untilAsserted(
             () ->
                 assertThat(

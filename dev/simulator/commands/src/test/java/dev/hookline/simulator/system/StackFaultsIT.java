@@ -1,6 +1,7 @@
 package dev.hookline.simulator.system;
 
 import static dev.hookline.simulator.system.StackUnderTest.TIMEOUT;
+import static dev.hookline.simulator.system.StackUnderTest.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -97,8 +98,7 @@ class StackFaultsIT {
     assertThat(rows - earlierRows).isBetween(accepted, EXAMPLES);
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
-    await("the status to show the deliveries")
-        .atMost(TIMEOUT)
+    poll("the status to show the deliveries")
         .untilAsserted(
             () ->
                 assertThat(stack.run("status").out())
@@ -139,7 +139,7 @@ class StackFaultsIT {
   }
 
   private JsonNode audit() throws IOException {
-    await("an empty outbox").atMost(TIMEOUT).until(() -> eventsInOutbox() == 0);
+    poll("an empty outbox").until(() -> eventsInOutbox() == 0);
     return stack.succeed("audit", "--wait", Long.toString(TIMEOUT.toSeconds()), "--json");
   }
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionFactory;
 
 /** Runs commands of the packaged distribution against the local stack of a home. */
 record StackUnderTest(Path home, Map<String, String> environment) {
@@ -28,12 +29,13 @@ record StackUnderTest(Path home, Map<String, String> environment) {
   private static final List<String> PARTS =
       List.of("gateway", "admin", "kafka", "flink", "clickhouse", "worker");
 
+  /** Polls once a second, because a command or a query takes CPU time from the stack. */
+  static ConditionFactory poll(String what) {
+    return await(what).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
+  }
+
   void awaitAllUp() {
-    await("all parts to be up")
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofSeconds(1))
-        .pollDelay(Duration.ZERO)
-        .untilAsserted(this::assertAllUp);
+    poll("all parts to be up").untilAsserted(this::assertAllUp);
   }
 
   private void assertAllUp() throws IOException {
@@ -47,7 +49,7 @@ record StackUnderTest(Path home, Map<String, String> environment) {
   }
 
   void awaitQuery(String sql, String expected) {
-    await(sql).atMost(TIMEOUT).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
+    poll(sql).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
   }
 
   String query(String sql) {
