@@ -85,6 +85,12 @@ abstract class CommentChecks extends RuleFixture {
         .toList();
   }
 
+  /** A runner skips the rows that it has read before. A new runner leaves them to the outbox. */
+  private List<String> commentsAfterRestart() throws InterruptedException {
+    stopRunner();
+    return comments();
+  }
+
   @Test
   void optionalRulesAreOffAndSayHowToTurnThemOn() throws Exception {
     shipped("live-on-github", "live-on-gitlab", "live-on-jira", "weekly-digest");
@@ -150,17 +156,19 @@ abstract class CommentChecks extends RuleFixture {
 
     deploy(50, "production", previous);
     deploy(45, "production", shop.head());
-    assertThat(comments()).as("a rollback and a redeployment").isEmpty();
+    assertThat(commentsAfterRestart()).as("a rollback and a redeployment").isEmpty();
     shop.rename(ada, minutesAgo(40), "store");
     deploy(70, "production", shop.head());
-    assertThat(comments()).as("a new name, and a late event that moves the link").isEmpty();
+    assertThat(commentsAfterRestart())
+        .as("a new name, and a late event that moves the link")
+        .isEmpty();
     catalog("{'services': {'checkout': {'repository': 'acme/store'}}}");
-    assertThat(comments()).as("a new service").isEmpty();
+    assertThat(commentsAfterRestart()).as("a new service").isEmpty();
     catalog("{'services': {'pay': {'repository': 'acme/store'}}}");
-    assertThat(comments()).as("a renamed service").isEmpty();
+    assertThat(commentsAfterRestart()).as("a renamed service").isEmpty();
     deploy(30, "blue", shop.head());
     catalog("{'production': ['blue', '!*'], 'services': {'pay': {'repository': 'acme/store'}}}");
-    assertThat(comments()).as("another production environment").isEmpty();
+    assertThat(commentsAfterRestart()).as("another production environment").isEmpty();
 
     merge(20, "Next", "b");
     deploy(10, "blue", shop.head());
@@ -308,6 +316,8 @@ abstract class CommentChecks extends RuleFixture {
         Map.of(
             "HOOKLINE_DIGEST_URL", receiver.url() + "/chat", "HOOKLINE_ALERT_NETWORK", "private");
     turnOnLongAgo(digest);
+    // This runner has dropped the digests as older than the rule, and would not read them again.
+    stopRunner();
     views.run(
         """
         INSERT INTO findings FORMAT JSONEachRow {"org": "%s", "computed_at": "%s 08:00:00",
@@ -327,6 +337,7 @@ abstract class CommentChecks extends RuleFixture {
         .anySatisfy(text -> assertThat(text).contains("team web").doesNotContain("Elsewhere"));
     catalog(
         "{'timezone': 'Asia/Tokyo', 'services': {'cart': {'repository': 'acme/shop', 'team': 'web'}}}");
+    stopRunner();
     assertThat(deliver(digest)).isEmpty();
   }
 

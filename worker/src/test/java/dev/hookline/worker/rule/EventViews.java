@@ -1,5 +1,7 @@
 package dev.hookline.worker.rule;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
@@ -17,9 +19,11 @@ import java.util.UUID;
 final class EventViews {
 
   private final ClickHouseClient writer;
+  private final FactStore facts;
 
   EventViews(EmbeddedClickHouse server) {
     writer = MigratedDatabase.empty(server).writer();
+    facts = new FactStore(writer);
   }
 
   /** Each call is a block of its own, as after a restore. */
@@ -34,8 +38,11 @@ final class EventViews {
     rows.flush(this::run);
   }
 
+  /** Keeps one store, as a worker does. A new store would compute every earlier test's facts. */
   void updateFacts() {
-    FactStore.updateAll(writer);
+    facts.update();
+    facts.updateLarge();
+    assertThat(facts.failedScopes()).isZero();
   }
 
   void run(String sql) {

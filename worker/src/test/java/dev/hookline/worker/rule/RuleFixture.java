@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -76,6 +77,8 @@ abstract class RuleFixture {
   @AutoClose final Receiver receiver = new Receiver();
 
   private int catalogVersion;
+  private RuleRunner shippedRunner;
+  private Map<String, String> runnerVariables;
   String clickHouseUrl = STACK.clickHouse().httpUrl();
 
   RuleFixture() throws IOException {}
@@ -83,6 +86,15 @@ abstract class RuleFixture {
   @BeforeAll
   static void migrate() {
     views = new EventViews(STACK.clickHouse());
+  }
+
+  /** The next {@link #deliver} starts a new runner, which remembers no earlier message. */
+  @AfterEach
+  void stopRunner() {
+    if (shippedRunner != null) {
+      shippedRunner.close();
+      shippedRunner = null;
+    }
   }
 
   Instant minutesAgo(int minutes) {
@@ -157,14 +169,20 @@ abstract class RuleFixture {
         base.imports());
   }
 
-  /** Runs the rules, sends their messages, and returns the requests that are new. */
+  /**
+   * Runs the rules, sends their messages, and returns the requests that are new. As in a worker,
+   * one runner serves all rounds, and other variables need a restart.
+   */
   List<Received> deliver(Map<String, String> variables) throws InterruptedException {
     int known = receiver.requests().size();
     WorkerConfig config = shippedConfig(variables);
-    try (RuleRunner runner = new RuleRunner(config, table.outbox)) {
-      runner.runOnce();
-      assertThat(runner.statuses()).allMatch(status -> status.state().matches("running|off"));
+    if (shippedRunner == null || !variables.equals(runnerVariables)) {
+      stopRunner();
+      shippedRunner = new RuleRunner(config, table.outbox);
+      runnerVariables = Map.copyOf(variables);
     }
+    shippedRunner.runOnce();
+    assertThat(shippedRunner.statuses()).allMatch(status -> status.state().matches("running|off"));
     for (String name : new TreeSet<>(table.rows("destination"))) {
       DestinationConfig settings = config.destinations().get(name);
       DestinationQueue queue = new DestinationQueue(table.database, name);

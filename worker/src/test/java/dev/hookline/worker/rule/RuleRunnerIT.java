@@ -172,15 +172,20 @@ class RuleRunnerIT extends CommentChecks {
   void aReopenedIncidentIsReportedAgain() throws Exception {
     shipped("incident");
     SimulatedIssue incident = shop.issue(ada, minutesAgo(30), "Bug", "incident");
-    for (Runnable step :
-        List.<Runnable>of(
-            () -> incident.close(ada, minutesAgo(20)),
-            () -> incident.reopen(ada, minutesAgo(10)),
-            () -> incident.close(ada, now))) {
-      step.run();
-      views.insert(org, webhooks);
-      views.updateFacts();
-      assertThat(run("slack")).isEmpty();
+    try (RuleRunner runner = runner("slack")) {
+      for (Runnable step :
+          List.<Runnable>of(
+              () -> incident.close(ada, minutesAgo(20)),
+              () -> incident.reopen(ada, minutesAgo(10)),
+              () -> incident.close(ada, now))) {
+        step.run();
+        views.insert(org, webhooks);
+        views.updateFacts();
+        runner.runOnce();
+        assertThat(runner.statuses())
+            .extracting(RuleRunner.RuleStatus::state)
+            .containsExactly("running");
+      }
     }
     assertThat(table.rows("split_part(text, ' ', 4)"))
         .containsExactly("opened:", "resolved:", "reopened:", "resolved:");
