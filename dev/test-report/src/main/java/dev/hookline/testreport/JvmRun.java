@@ -25,13 +25,15 @@ record JvmRun(Path log, List<Result> results, List<Result> flaky) {
     List<Result> flaky = new ArrayList<>();
     for (String line : Files.readAllLines(directory.resolve("results.jsonl"))) {
       Result result = JSON.readValue(line, Result.class);
-      latest.remove(result.id());
-      latest.put(result.id(), result);
-      if (result.status() == Status.FAILED) {
-        flaky.add(result);
+      String key = result.id() + result.name();
+      Result previous = latest.get(key);
+      // Only a rerun that passes takes a failure back.
+      if (previous == null || previous.status() != Status.FAILED) {
+        latest.put(key, result);
+      } else if (result.status() == Status.PASSED) {
+        flaky.add(latest.put(key, result));
       }
     }
-    flaky.removeIf(failure -> latest.get(failure.id()).status() != Status.PASSED);
     List<Result> results = new ArrayList<>(latest.values());
     String exitCode = Files.readString(directory.resolve("exit-code")).strip();
     Result running =

@@ -1,7 +1,7 @@
 package dev.hookline.testreport;
 
 /**
- * One line of a results file. A later line with the same id replaces an earlier line.
+ * One line of a results file.
  *
  * @param id JUnit's unique id of the test or its container
  * @param className the qualified name of the top-level class, or the name of the test engine
@@ -26,7 +26,7 @@ record Result(
   }
 
   String simpleClassName() {
-    return className.substring(className.lastIndexOf('.') + 1);
+    return className.replaceAll(".*\\.|\\$.*", "");
   }
 
   String title() {

@@ -1,5 +1,6 @@
 package dev.hookline.testreport;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.APPEND;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -125,7 +126,8 @@ public final class ResultRecorder implements TestExecutionListener {
             text);
     System.out.println(Instant.now() + " " + status + " " + result.title() + " " + text);
     try {
-      Files.writeString(Path.of(file), JSON.writeValueAsString(result) + "\n", APPEND);
+      // Unlike Files.writeString, getBytes accepts an unpaired surrogate in a test's name.
+      Files.write(Path.of(file), (JSON.writeValueAsString(result) + "\n").getBytes(UTF_8), APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -16,6 +16,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs {@code ./hookline test} with the real launcher, in a checkout with one small module. Maven
@@ -48,11 +50,21 @@ class TestCommandTest {
         @Test void counts(TestReporter reporter) { reporter.publishEntry("headline", "1 order"); }
       }
       class ShippingIT {
-        @Test void ships() throws Exception {
-          Assertions.assertFalse(new File(System.getProperty("java.io.tmpdir"), "ran").createNewFile());
+        static boolean isFirstRun;
+        @BeforeAll static void start() throws Exception {
+          isFirstRun = new File(System.getProperty("java.io.tmpdir"), "ran").createNewFile();
+        }
+        @Test void ships() {
+          Assertions.assertFalse(isFirstRun);
+          Assumptions.assumeFalse(Boolean.getBoolean("skip"));
+        }
+        @AfterAll static void stop() {
+          if (isFirstRun && Boolean.getBoolean("crash")) Runtime.getRuntime().halt(1);
         }
       }
-      @Tag("bulk") class StockTest { @Test void counts() {} }
+      class StockTest {
+        @Tag("bulk") static class Shelf { @Test @DisplayName("\\ud800") void counts() {} }
+      }
       class EmptyTest {}
       """;
 
@@ -116,6 +128,14 @@ class TestCommandTest {
         .content()
         .startsWith("run \nmvn ")
         .doesNotContain("-Dfast");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Dskip=true", "-Dcrash=true"})
+  void aRerunHidesNeitherACrashNorAFailureThatItSkips(String option) throws Exception {
+    Run run = test("--long", option);
+    assertThat(run.output()).contains("FAILED ShippingIT > ships()");
+    assertThat(run.exitCode()).isEqualTo(1);
   }
 
   @Test
