@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends a random history in random order and in small steps to one store. After each step, the
  * stored facts must equal a computation from nothing.
  *
- * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds have a heap so
- * small that scopes are evicted. Even seeds have the step with many ids, which needs a large heap.
- * After a change to the store, set {@code -Dseeds=20}.
+ * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds have a small
+ * heap, from which seed 1 evicts scopes. Even seeds have the step with many ids, which needs a
+ * large heap. After a change to the store, set {@code -Dseeds=20}.
  */
 class FactStorePropertyIT extends FactStoreFixture {
 
@@ -47,8 +47,8 @@ class FactStorePropertyIT extends FactStoreFixture {
   private static final int PLAIN_STEPS = 5;
   private static final long LARGE_HEAP = 1 << 30;
 
-  /** Each scope fits into this heap, but not all scopes together. */
-  private static final long SMALL_HEAP = 300 << 10;
+  /** Each scope fits into this heap, but not all scopes together. Seed 1 would use 120 KiB. */
+  private static final long SMALL_HEAP = 90 << 10;
 
   private final Set<String> seenSteps = ConcurrentHashMap.newKeySet();
   private final AtomicInteger insertsUntilFailure = new AtomicInteger();
