@@ -1,4 +1,4 @@
 -- Records that became no row, and events that were not counted.
-SELECT org, source, event_id, kafka_partition, kafka_offset, reason
+SELECT concat(org, ':', source, ':', event_id) AS identity, kafka_partition, kafka_offset, reason
 FROM v_rejected_events
 WHERE topic = {topic:String} AND ${in_range}

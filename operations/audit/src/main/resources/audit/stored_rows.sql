@@ -4,8 +4,8 @@ SELECT
     org,
     source,
     event_id,
-    kafka_partition,
-    kafka_offset,
+    kafka_partition AS partition,
+    kafka_offset AS offset,
     content_hash,
     late,
     if(erased, 'erased', ifNull(lower(hex(SHA256(payload))), if(payload_expired, 'expired', ''))) AS payload_hash

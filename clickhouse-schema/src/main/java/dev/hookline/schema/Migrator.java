@@ -109,7 +109,9 @@ public final class Migrator {
     Sql writableDirectories =
         Sql.of(
             "SELECT name FROM system.user_directories WHERE type IN ('local_directory', 'replicated', 'memory')");
-    return !client.query(writableDirectories, "looking for user directories").isEmpty();
+    return !client
+        .query(writableDirectories, String.class, "looking for user directories")
+        .isEmpty();
   }
 
   /**

@@ -205,7 +205,7 @@ class ViewMigrationIT {
                   client()
                       .text(
                           Sql.of(statement).bindAll(parameters(exchange.getRequestURI())),
-                          "JSONCompactEachRow")
+                          "JSONEachRow")
                       .getBytes(UTF_8);
               exchange.sendResponseHeaders(200, 0);
               exchange.getResponseBody().write(result);

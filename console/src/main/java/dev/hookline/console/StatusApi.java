@@ -3,6 +3,7 @@ package dev.hookline.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
@@ -47,8 +48,8 @@ final class StatusApi {
       Status status = reader.read();
       long now = System.nanoTime();
       if (lastStatus != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
-        addRate(status, "accepted", (now - lastNanos) / 1e9);
-        addRate(status, "rows", (now - lastNanos) / 1e9);
+        addRate(status, Figure.ACCEPTED, Figure.ACCEPTED_PER_SECOND, (now - lastNanos) / 1e9);
+        addRate(status, Figure.ROWS, Figure.ROWS_PER_SECOND, (now - lastNanos) / 1e9);
       }
       lastStatus = status;
       lastNanos = now;
@@ -56,11 +57,11 @@ final class StatusApi {
     return lastStatus;
   }
 
-  private void addRate(Status status, String counter, double seconds) {
+  private void addRate(Status status, Figure counter, Figure rate, double seconds) {
     Double previous = lastStatus.figures().get(counter);
     Double current = status.figures().get(counter);
     if (previous != null && current != null && current >= previous) {
-      status.figures().put(counter + "_per_second", (current - previous) / seconds);
+      status.figures().put(rate, (current - previous) / seconds);
     }
   }
 
@@ -89,7 +90,7 @@ final class StatusApi {
         "figures", status.figures(),
         "texts",
             status.figures().keySet().stream()
-                .collect(Collectors.toMap(name -> name, status::text)));
+                .collect(Collectors.toMap(Figure::label, status::text)));
   }
 
   private static List<String> outagesWithoutErrors(Status status) {

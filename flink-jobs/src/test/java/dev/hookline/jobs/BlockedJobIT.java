@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
@@ -127,13 +128,13 @@ class BlockedJobIT {
           reader,
           status ->
               status.isUp(Component.JOB)
-                  && status.figures().getOrDefault("skipped_blocks", 0.0) >= 2);
+                  && status.figures().getOrDefault(Figure.SKIPPED_BLOCKS, 0.0) >= 2);
       await().atMost(TIMEOUT).until(() -> count(table + " WHERE n >= " + ROWS) > 0);
       assertThat(count(table + " WHERE n IN (6, 7)")).isZero();
 
       sql("ALTER TABLE " + table + " DROP CONSTRAINT c");
       insertAndDelete(skip.resolveSibling("skipped"));
-      awaitStatus(reader, status -> status.figures().getOrDefault("skipped_blocks", 1.0) == 0);
+      awaitStatus(reader, status -> status.figures().getOrDefault(Figure.SKIPPED_BLOCKS, 1.0) == 0);
       await().atMost(TIMEOUT).until(() -> count(table + " FINAL WHERE n < " + ROWS) == ROWS);
     } finally {
       job.cancel().get();

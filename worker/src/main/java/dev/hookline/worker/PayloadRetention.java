@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -69,10 +68,7 @@ final class PayloadRetention implements PeriodicTask {
 
   /** Returns whether an earlier deletion, of any worker, is unfinished. */
   private boolean isRunning(String table) {
-    List<String> failures = new ArrayList<>();
-    writer.rows(
-        Sql.of(UNFINISHED_DELETIONS).bind("table", table),
-        row -> failures.add(row.get(0).asText()));
+    List<String> failures = writer.strings(Sql.of(UNFINISHED_DELETIONS).bind("table", table));
     if (!failures.isEmpty() && !failures.get(0).isEmpty()) {
       throw HooklineException.error(
           "ClickHouse cannot delete the old payloads of %s, and keeps trying: %s"

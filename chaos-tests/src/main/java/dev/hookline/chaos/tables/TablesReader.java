@@ -1,6 +1,7 @@
 package dev.hookline.chaos.tables;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.hookline.chaos.checker.AggregatesAgree;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
@@ -11,11 +12,11 @@ import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the tables and views that the checkers need. The job must have caught up. */
 public final class TablesReader {
@@ -39,35 +40,69 @@ public final class TablesReader {
   private static final Sql EVENTS =
       Sql.of(
           """
-          SELECT concat(org, ':', source, ':', event_id), event_type, content_hash,
-            ifNull(lower(hex(SHA256(payload))), ''), payload_size, toUnixTimestamp64Milli(event_time),
-            toUnixTimestamp64Milli(received_at), late, toString(ingest_block)
+          SELECT concat(org, ':', source, ':', event_id) AS identity, event_type, content_hash,
+            ifNull(lower(hex(SHA256(payload))), '') AS payload_hash, payload_size,
+            toUnixTimestamp64Milli(event_time) AS event_time_millis,
+            toUnixTimestamp64Milli(received_at) AS received_at_millis, late, ingest_block
           FROM {table:Identifier}""");
-  private static final Sql LEDGER =
-      Sql.of("SELECT toString(ingest_block), identity FROM chaos_ledger");
+
+  private static final Sql LEDGER = Sql.of("SELECT ingest_block, identity FROM chaos_ledger");
+
   private static final Sql HOURS =
       Sql.of(
-          """
-          SELECT org, source, person_id, toUnixTimestamp64Milli(hour), %s
+              """
+          SELECT org, source, person_id, hour, mapFromArrays({metrics:Array(String)}, CAST([%s], 'Array(Int64)')) AS amounts
           FROM {table:Identifier}"""
-              .formatted(String.join(", ", AMOUNTS)));
+                  .formatted(String.join(", ", AMOUNTS)))
+          .bind("metrics", AMOUNTS);
+
   private static final Sql AVERAGES =
       Sql.of(
           """
-          SELECT org, source, person_id, toUnixTimestamp64Milli(hour), review_latency_avg_ms,
-            review_latency_avg_ms IS NULL
+          SELECT org, source, person_id, hour, review_latency_avg_ms AS average, average IS NULL AS is_null
           FROM v_employee_metrics_hourly""");
+
   private static final Sql EVENTS_BY_HOUR =
       Sql.of(
-          """
-          SELECT org, source, event_type, toUnixTimestamp64Milli(hour), events, payload_size_avg
-          FROM v_events_by_hour""");
+          "SELECT org, source, event_type, hour, events, payload_size_avg FROM v_events_by_hour");
+
   private static final Sql REJECTS =
       Sql.of(
           """
-          SELECT concat(org, ':', source, ':', event_id), reason, content_hash,
-            toUnixTimestamp64Milli(received_at)
+          SELECT concat(org, ':', source, ':', event_id) AS identity, reason, content_hash,
+            toUnixTimestamp64Milli(received_at) AS received_millis
           FROM v_rejected_events""");
+
+  private record HourRow(
+      String org, String source, String personId, Instant hour, Map<String, Long> amounts) {
+    PersonCell cell(String metric) {
+      return new PersonCell(org, source, personId, hour.toEpochMilli(), metric);
+    }
+  }
+
+  private record AverageRow(
+      String org,
+      String source,
+      String personId,
+      Instant hour,
+      @Nullable Double average,
+      boolean isNull) {
+    PersonCell cell() {
+      return new PersonCell(org, source, personId, hour.toEpochMilli(), AggregatesAgree.AVERAGE);
+    }
+  }
+
+  private record TypeRow(
+      String org,
+      String source,
+      String eventType,
+      Instant hour,
+      long events,
+      @Nullable Double payloadSizeAvg) {
+    TypeCell cell() {
+      return new TypeCell(org, source, eventType, hour.toEpochMilli());
+    }
+  }
 
   private final ClickHouseClient clickHouse;
 
@@ -79,34 +114,14 @@ public final class TablesReader {
   /** Reads all tables, each with its own query. */
   public Tables read() {
     return new Tables(
-        events("normalized_events"),
-        events("v_events_with_payloads"),
-        ledger(),
+        clickHouse.list(EVENTS.bind("table", "normalized_events"), EventRow.class),
+        clickHouse.list(EVENTS.bind("table", "v_events_with_payloads"), EventRow.class),
+        clickHouse.list(LEDGER, LedgerRow.class),
         hours("v_employee_metrics_hourly"),
         hours("internal_employee_windows"),
         averages(),
         eventsByHour(),
-        rejected());
-  }
-
-  private List<EventRow> events(String table) {
-    return list(
-        EVENTS.bind("table", table),
-        row ->
-            new EventRow(
-                row.get(0).textValue(),
-                row.get(1).textValue(),
-                row.get(2).textValue(),
-                row.get(3).textValue(),
-                row.get(4).asLong(),
-                row.get(5).asLong(),
-                row.get(6).asLong(),
-                row.get(7).asInt() == 1,
-                row.get(8).textValue()));
-  }
-
-  private List<LedgerRow> ledger() {
-    return list(LEDGER, row -> new LedgerRow(row.get(0).textValue(), row.get(1).textValue()));
+        clickHouse.list(REJECTS, RejectedRow.class));
   }
 
   /**
@@ -116,29 +131,14 @@ public final class TablesReader {
   private Map<PersonCell, Long> hours(String view) {
     Map<PersonCell, Long> cells = new HashMap<>();
     Map<PersonCell, Long> rows = new HashMap<>();
-    clickHouse.rows(
-        HOURS.bind("table", view),
-        row -> {
-          rows.merge(personCell(row, ROWS), 1L, Long::sum);
-          for (int i = 0; i < AMOUNTS.size(); i++) {
-            long amount = row.get(4 + i).asLong();
-            if (amount != 0) {
-              cells.merge(personCell(row, AMOUNTS.get(i)), amount, Long::sum);
-            }
-          }
-        });
+    for (HourRow row : clickHouse.list(HOURS.bind("table", view), HourRow.class)) {
+      rows.merge(row.cell(ROWS), 1L, Long::sum);
+      row.amounts().values().removeIf(amount -> amount == 0);
+      row.amounts().forEach((metric, amount) -> cells.merge(row.cell(metric), amount, Long::sum));
+    }
     rows.values().removeIf(count -> count == 1);
     cells.putAll(rows);
     return cells;
-  }
-
-  private static PersonCell personCell(JsonNode row, String metric) {
-    return new PersonCell(
-        row.get(0).textValue(),
-        row.get(1).textValue(),
-        row.get(2).textValue(),
-        row.get(3).asLong(),
-        metric);
   }
 
   /**
@@ -147,56 +147,25 @@ public final class TablesReader {
    */
   private Map<PersonCell, Double> averages() {
     Map<PersonCell, Double> cells = new HashMap<>();
-    clickHouse.rows(
-        AVERAGES,
-        row -> {
-          PersonCell cell = personCell(row, AggregatesAgree.AVERAGE);
-          double average = row.get(5).asInt() == 1 ? Double.NaN : finite(row.get(4));
-          cells.merge(cell, average, (first, second) -> Double.POSITIVE_INFINITY);
-        });
+    for (AverageRow row : clickHouse.list(AVERAGES, AverageRow.class)) {
+      double average =
+          row.isNull() ? Double.NaN : requireNonNullElse(row.average(), Double.POSITIVE_INFINITY);
+      cells.merge(row.cell(), average, (first, second) -> Double.POSITIVE_INFINITY);
+    }
     return cells;
-  }
-
-  private static double finite(JsonNode number) {
-    return number.isNumber() ? number.asDouble() : Double.POSITIVE_INFINITY;
   }
 
   private Map<TypeCell, TypeCount> eventsByHour() {
     Map<TypeCell, TypeCount> cells = new HashMap<>();
-    clickHouse.rows(
-        EVENTS_BY_HOUR,
-        row -> {
-          TypeCell cell =
-              new TypeCell(
-                  row.get(0).textValue(),
-                  row.get(1).textValue(),
-                  row.get(2).textValue(),
-                  row.get(3).asLong());
-          double average = row.get(5).isNull() ? Double.NaN : row.get(5).asDouble();
-          cells.merge(cell, new TypeCount(row.get(4).asLong(), average), TablesReader::twoRows);
-        });
+    for (TypeRow row : clickHouse.list(EVENTS_BY_HOUR, TypeRow.class)) {
+      double average = requireNonNullElse(row.payloadSizeAvg(), Double.NaN);
+      cells.merge(row.cell(), new TypeCount(row.events(), average), TablesReader::twoRows);
+    }
     return cells;
   }
 
   /** Sets an infinite average, so that two rows with the right total count do not pass. */
   private static TypeCount twoRows(TypeCount first, TypeCount second) {
     return new TypeCount(first.events() + second.events(), Double.POSITIVE_INFINITY);
-  }
-
-  private List<RejectedRow> rejected() {
-    return list(
-        REJECTS,
-        row ->
-            new RejectedRow(
-                row.get(0).textValue(),
-                row.get(1).textValue(),
-                row.get(2).textValue(),
-                row.get(3).asLong()));
-  }
-
-  private <T> List<T> list(Sql query, Function<JsonNode, T> mapper) {
-    List<T> rows = new ArrayList<>();
-    clickHouse.rows(query, row -> rows.add(mapper.apply(row)));
-    return rows;
   }
 }

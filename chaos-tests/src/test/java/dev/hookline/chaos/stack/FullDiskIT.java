@@ -135,14 +135,14 @@ class FullDiskIT {
     // The server keeps 4 MiB in memory. In each format, rows of 1,024 bytes end exactly there.
     Sql large = Sql.of("SELECT repeat('x', {length:UInt32}) AS x FROM numbers(5000)");
     assertThat(writer.text(large.bind("length", 1023), "TSV")).hasLineCount(5000);
-    assertThatThrownBy(() -> writer.rows(large.bind("length", 1019), row -> {}))
+    assertThatThrownBy(() -> writer.strings(large.bind("length", 1015)))
         .hasMessageContaining("4096 of 5000 rows");
     assertThatThrownBy(() -> writer.forEachRow(large.bind("length", 1015), row -> {}))
         .hasMessageContaining("4096 of 5000 rows");
     assertThatThrownBy(() -> writer.binaryRows(large.bind("length", 1022), RowBinary::readBytes))
         .hasMessageContaining("4096 of 5000 rows");
     Sql cutWithinARow = large.bind("length", 1000);
-    assertThatThrownBy(() -> writer.rows(cutWithinARow, row -> {}))
+    assertThatThrownBy(() -> writer.strings(cutWithinARow))
         .hasMessageContaining("incomplete result");
     assertThatThrownBy(() -> writer.binaryRows(cutWithinARow, RowBinary::readBytes))
         .hasMessageContaining("incomplete result");

@@ -24,7 +24,7 @@ public record OrganisationStatus(
   /** The worker sends real parents also while no webhook arrives, so they are no delivery. */
   private static final String LAST_DELIVERIES =
       """
-      SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') FROM v_events
+      SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') AS time FROM v_events
       WHERE event_type <> {parents:String} GROUP BY org""";
 
   /** Reads the organisations. While ClickHouse is down, only their secrets are known. */
@@ -37,10 +37,10 @@ public record OrganisationStatus(
   }
 
   static Map<String, String> lastDeliveries(ClickHouseClient analyst) {
+    record LastDelivery(String org, String time) {}
+    Sql sql = Sql.of(LAST_DELIVERIES).bind("parents", GitHubCommitParents.EVENT_TYPE);
     Map<String, String> timeByOrg = new TreeMap<>();
-    analyst.rows(
-        Sql.of(LAST_DELIVERIES).bind("parents", GitHubCommitParents.EVENT_TYPE),
-        row -> timeByOrg.put(row.get(0).asText(), row.get(1).asText()));
+    analyst.forEach(sql, LastDelivery.class, row -> timeByOrg.put(row.org(), row.time()));
     return timeByOrg;
   }
 

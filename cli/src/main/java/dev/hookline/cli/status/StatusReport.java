@@ -8,6 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.importer.reconcile.HookCompleteness;
 import java.time.temporal.ChronoUnit;
@@ -95,15 +96,15 @@ public record StatusReport(
   }
 
   private List<String> pipeline() {
-    Map<String, Double> figures = status.figures();
+    Map<Figure, Double> figures = status.figures();
     String lag =
-        figures.containsKey("lag_seconds")
+        figures.containsKey(Figure.LAG_SECONDS)
             ? "behind by %s records and %s"
-                .formatted(status.text("lag_records"), status.text("lag_seconds"))
+                .formatted(status.text(Figure.LAG_RECORDS), status.text(Figure.LAG_SECONDS))
             : "lag unknown";
     String checkpoint =
-        figures.containsKey("checkpoint_age_seconds")
-            ? "last checkpoint " + status.text("checkpoint_age_seconds") + " ago"
+        figures.containsKey(Figure.CHECKPOINT_AGE_SECONDS)
+            ? "last checkpoint " + status.text(Figure.CHECKPOINT_AGE_SECONDS) + " ago"
             : "no checkpoint known";
     List<String> lines = new ArrayList<>();
     Completeness data = Completeness.of(status);
@@ -142,7 +143,8 @@ public record StatusReport(
     }
     return "current until %s, %s ago"
             .formatted(
-                facts.currentAt().truncatedTo(ChronoUnit.SECONDS), status.text("facts_age_seconds"))
+                facts.currentAt().truncatedTo(ChronoUnit.SECONDS),
+                status.text(Figure.FACTS_AGE_SECONDS))
         + (facts.behind().isEmpty() ? "" : "; organisations behind: " + facts.behind().size())
         + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes());
   }
@@ -190,10 +192,10 @@ public record StatusReport(
     result.set("gateway_settings", status.gatewaySettings());
     result.set("worker_tasks", status.workerTasks());
     result.put("job_state", status.jobState());
-    Double lag = status.figures().get("lag_records");
+    Double lag = status.figures().get(Figure.LAG_RECORDS);
     result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
-    result.put("lag_seconds", status.figures().get("lag_seconds"));
-    result.put("last_checkpoint_age_seconds", status.figures().get("checkpoint_age_seconds"));
+    result.put("lag_seconds", status.figures().get(Figure.LAG_SECONDS));
+    result.put("last_checkpoint_age_seconds", status.figures().get(Figure.CHECKPOINT_AGE_SECONDS));
     result.put(
         "facts_current_at",
         status

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import java.io.IOException;
 import java.util.Map;
@@ -37,9 +38,9 @@ class StatusCommandIT extends ImportingInstallation {
   void theMetricsHaveTheDiskOfClickHouse() {
     Status status = Installation.load(home.resolve("installation.yaml"), Map.of()).status();
     assertThat(status.metrics()).contains("hookline_pipeline_disk_free_bytes ");
-    assertThat(status.figures().get("disk_free_bytes"))
+    assertThat(status.figures().get(Figure.DISK_FREE_BYTES))
         .isPositive()
-        .isLessThanOrEqualTo(status.figures().get("disk_size_bytes"));
+        .isLessThanOrEqualTo(status.figures().get(Figure.DISK_SIZE_BYTES));
   }
 
   private String status(String... arguments) {

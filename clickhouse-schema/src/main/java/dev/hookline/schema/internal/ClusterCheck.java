@@ -1,6 +1,5 @@
 package dev.hookline.schema.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
@@ -10,6 +9,10 @@ import java.util.List;
 public final class ClusterCheck {
 
   private static final String GUIDE = "docs/install/servers.md#replicated-clickhouse";
+
+  private record Topology(long shards, long servers) {}
+
+  private record Replicated(String table, long totalReplicas) {}
 
   private final MigrationClient client;
   private final String database;
@@ -31,7 +34,7 @@ public final class ClusterCheck {
   public void beforeMigration() {
     new MigrationLog(client).engine().ifPresent(this::validateEngine);
     if (!cluster.isEmpty()) {
-      long shards = topology().get(0).asLong();
+      long shards = topology().shards();
       if (shards != 1) {
         throw new MigrationException(
             "clickhouse.cluster: '%s' has %d shards in system.clusters; name a cluster with exactly one"
@@ -49,7 +52,7 @@ public final class ClusterCheck {
     if (cluster.isEmpty()) {
       return;
     }
-    long servers = topology().get(1).asLong();
+    long servers = topology().servers();
     // Staging tables have 12 hex digits in their names, and belong to one server.
     Sql incompleteTables =
         Sql.of(
@@ -59,12 +62,13 @@ public final class ClusterCheck {
                     AND NOT match(table, '_[0-9a-f]{12}_')
                 ORDER BY table""")
             .bind("servers", servers);
-    List<JsonNode> tables = client.query(incompleteTables, "counting the replicas");
+    List<Replicated> tables =
+        client.query(incompleteTables, Replicated.class, "counting the replicas");
     if (!tables.isEmpty()) {
-      JsonNode table = tables.get(0);
+      Replicated table = tables.get(0);
       throw new MigrationException(
           "%s.%s has %s replicas, but the cluster '%s' has %d servers. Start the other servers, or add the table to them: see %s"
-              .formatted(database, table.get(0).asText(), table.get(1), cluster, servers, GUIDE));
+              .formatted(database, table.table(), table.totalReplicas(), cluster, servers, GUIDE));
     }
   }
 
@@ -84,11 +88,12 @@ public final class ClusterCheck {
     }
   }
 
-  /** Returns the number of the cluster's shards, and the number of its servers. */
-  private JsonNode topology() {
+  private Topology topology() {
     Sql counts =
         Sql.of(
-            "SELECT uniqExact(shard_num), count() FROM system.clusters WHERE cluster = {cluster:String}");
-    return client.query(counts.bind("cluster", cluster), "reading system.clusters").get(0);
+            "SELECT uniqExact(shard_num) AS shards, count() AS servers FROM system.clusters WHERE cluster = {cluster:String}");
+    return client
+        .query(counts.bind("cluster", cluster), Topology.class, "reading system.clusters")
+        .get(0);
   }
 }

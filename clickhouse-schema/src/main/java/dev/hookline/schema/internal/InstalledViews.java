@@ -1,6 +1,5 @@
 package dev.hookline.schema.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.View;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ final class InstalledViews {
    *
    * @param target the table after {@code TO}; empty unless it is an incremental view
    */
-  record Entry(String comment, String target) {}
+  record Entry(String name, String comment, String target) {}
 
   private final Map<String, Entry> entries = new TreeMap<>();
 
@@ -39,25 +38,25 @@ final class InstalledViews {
         Sql.of(
             """
             SELECT name, comment,
-                extract(create_table_query, '^CREATE MATERIALIZED VIEW [^ ]+ TO [^ .]+[.]`?([^ `]+)')
+                extract(create_table_query, '^CREATE MATERIALIZED VIEW [^ ]+ TO [^ .]+[.]`?([^ `]+)') AS target
             FROM system.tables WHERE database = {database:String} AND NOT startsWith(name, '.')""");
-    for (JsonNode row : client.query(tables, "listing the views")) {
-      entries.put(row.get(0).asText(), new Entry(row.get(1).asText(), row.get(2).asText()));
-    }
+    client
+        .query(tables, Entry.class, "listing the views")
+        .forEach(entry -> entries.put(entry.name(), entry));
   }
 
   /** Returns the columns of each table, in their order. */
   static Map<String, List<View.Column>> columns(MigrationClient client) {
+    record Row(String table, String name, String type, String comment) {}
     Sql allColumns =
         Sql.of(
             """
             SELECT table, name, type, comment FROM system.columns
             WHERE database = {database:String} ORDER BY table, position""");
     Map<String, List<View.Column>> columns = new HashMap<>();
-    for (JsonNode row : client.query(allColumns, "listing the columns")) {
-      View.Column column =
-          new View.Column(row.get(1).asText(), row.get(2).asText(), row.get(3).asText());
-      columns.computeIfAbsent(row.get(0).asText(), table -> new ArrayList<>()).add(column);
+    for (Row row : client.query(allColumns, Row.class, "listing the columns")) {
+      View.Column column = new View.Column(row.name(), row.type(), row.comment());
+      columns.computeIfAbsent(row.table(), table -> new ArrayList<>()).add(column);
     }
     return columns;
   }
@@ -70,9 +69,9 @@ final class InstalledViews {
     return entries.containsKey(name);
   }
 
-  /** Returns an entry of empty strings if there is no such table. */
+  /** Returns an entry without a comment and a target if there is no such table. */
   Entry get(String name) {
-    return entries.getOrDefault(name, new Entry("", ""));
+    return entries.getOrDefault(name, new Entry(name, "", ""));
   }
 
   /**

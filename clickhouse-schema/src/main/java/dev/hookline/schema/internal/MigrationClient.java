@@ -1,12 +1,10 @@
 package dev.hookline.schema.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the statements of a migration, and names the statement in each error. */
@@ -29,17 +27,15 @@ public final class MigrationClient {
   }
 
   /**
-   * Runs a SELECT or INSERT, and returns each row as a JSON array. The parameter {@code database}
+   * Runs a SELECT or INSERT as {@link ClickHouseClient#list} does. The parameter {@code database}
    * is bound here.
    *
    * @param step names the statement in errors
    * @throws MigrationException if the server rejects the statement or times out
    */
-  public List<JsonNode> query(Sql sql, String step) {
-    List<JsonNode> rows = new ArrayList<>();
+  public <T> List<T> query(Sql sql, Class<T> type, String step) {
     try {
-      client.rows(sql.bind("database", settings.database()), rows::add);
-      return rows;
+      return client.list(sql.bind("database", settings.database()), type);
     } catch (ClickHouseException e) {
       String advice =
           e.isRejected() ? "" : ". Every statement is idempotent: run the migration again";
@@ -54,6 +50,9 @@ public final class MigrationClient {
    */
   public void execute(String statement, String step) {
     String cluster = settings.cluster();
-    query(Sql.of(cluster.isEmpty() ? statement : ClusterDdl.rewrite(statement, cluster)), step);
+    query(
+        Sql.of(cluster.isEmpty() ? statement : ClusterDdl.rewrite(statement, cluster)),
+        Object.class,
+        step);
   }
 }

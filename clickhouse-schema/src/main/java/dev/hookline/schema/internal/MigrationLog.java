@@ -19,9 +19,7 @@ public record MigrationLog(MigrationClient client) {
     Sql entries =
         Sql.of(
             "SELECT version, name, checksum FROM {database:Identifier}.schema_migrations FINAL ORDER BY version");
-    return client.query(entries, "reading schema_migrations").stream()
-        .map(row -> new Entry(row.get(0).asInt(), row.get(1).asText(), row.get(2).asText()))
-        .toList();
+    return client.query(entries, Entry.class, "reading schema_migrations");
   }
 
   /** Records a migration after its last statement. */
@@ -34,7 +32,7 @@ public record MigrationLog(MigrationClient client) {
             .bind("version", migration.version())
             .bind("name", migration.name())
             .bind("checksum", migration.checksum());
-    client.query(insert, "recording " + migration.fileName());
+    client.query(insert, Object.class, "recording " + migration.fileName());
   }
 
   /** Returns the table's engine; empty if the table does not exist yet. */
@@ -42,8 +40,6 @@ public record MigrationLog(MigrationClient client) {
     Sql engine =
         Sql.of(
             "SELECT engine FROM system.tables WHERE database = {database:String} AND name = 'schema_migrations'");
-    return client.query(engine, "looking for schema_migrations").stream()
-        .map(row -> row.get(0).asText())
-        .findFirst();
+    return client.query(engine, String.class, "looking for schema_migrations").stream().findFirst();
   }
 }

@@ -127,10 +127,11 @@ public final class ViewMigrator {
             WHERE query_kind = 'Select' AND query_id <> queryID()
                 AND (current_database = {database:String} OR position(query, {database:String} || '.') > 0)""");
     long deadline = System.nanoTime() + READERS_TIMEOUT.toNanos();
-    var readers = new ArrayList<>(client.query(queries, "listing the running queries"));
+    var readers =
+        new ArrayList<>(client.query(queries, String.class, "listing the running queries"));
     while (!readers.isEmpty() && System.nanoTime() - deadline < 0) {
       Sleeper.SYSTEM.sleepOrFail(Duration.ofMillis(200));
-      readers.retainAll(client.query(queries, "listing the running queries"));
+      readers.retainAll(client.query(queries, String.class, "listing the running queries"));
     }
   }
 

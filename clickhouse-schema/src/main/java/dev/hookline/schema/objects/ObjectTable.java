@@ -14,7 +14,6 @@ import dev.hookline.model.Origin;
 import dev.hookline.model.Placeholders;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,10 +60,11 @@ public final class ObjectTable {
    * @throws HooklineException if a table is missing
    */
   public static Map<ObjectType, ObjectTable> all(ClickHouseClient clickHouse) {
+    record Table(String name, String sortingKey) {}
+    Sql sql =
+        Sql.of("SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase()");
     Map<String, String> keys = new HashMap<>();
-    clickHouse.rows(
-        Sql.of("SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase()"),
-        row -> keys.put(row.get(0).asText(), row.get(1).asText()));
+    clickHouse.forEach(sql, Table.class, table -> keys.put(table.name(), table.sortingKey()));
     Map<ObjectType, ObjectTable> tables = new LinkedHashMap<>();
     for (ObjectType type : ObjectTypes.all()) {
       String key = keys.get(type.table());
@@ -135,13 +135,13 @@ public final class ObjectTable {
   public void readDigests(ClickHouseClient clickHouse, Sql condition, Consumer<Digest> reader) {
     String select =
         "SELECT %s FROM %s FINAL WHERE %s".formatted(columns(), name(), condition.text());
-    clickHouse.rows(
+    clickHouse.forEach(
         new Sql(select, condition.parameters()),
+        JsonNode.class,
         json -> {
           Map<String, @Nullable Object> row = new HashMap<>();
-          for (int i = 0; i < columns.size(); i++) {
-            row.put(columns.get(i).name(), parse(json.get(i), columns.get(i).type()));
-          }
+          columns.forEach(
+              column -> row.put(column.name(), parse(json.get(column.name()), column.type())));
           Origin origin =
               new Origin(
                   (String) row.get("org"),
@@ -152,14 +152,13 @@ public final class ObjectTable {
         });
   }
 
-  /** Converts a JSON value to a column value. A time stays text, which gives the same literal. */
   private static @Nullable Object parse(JsonNode value, Class<?> type) {
     if (value.isNull()) {
       return null;
     } else if (value.isArray()) {
-      List<String> texts = new ArrayList<>();
-      value.forEach(element -> texts.add(element.asText()));
-      return texts;
+      return value.valueStream().map(JsonNode::asText).toList();
+    } else if (type == Instant.class) {
+      return Instant.parse(value.asText());
     } else if (type == long.class || type == Long.class) {
       return Long.parseUnsignedLong(value.asText());
     }

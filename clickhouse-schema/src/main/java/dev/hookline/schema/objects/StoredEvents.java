@@ -3,10 +3,11 @@ package dev.hookline.schema.objects;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.NormalizedEvent;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -24,6 +25,27 @@ public final class StoredEvents {
       "toYYYYMM(payload_time) BETWEEN {first_month:UInt32} AND {last_month:UInt32}";
   private static final int MAX_PAGE_ROWS = 50_000;
   private static final long MAX_PAGE_BYTES = 256L << 20;
+
+  /** A range of months as {@code YYYYMM}, both inclusive. */
+  record Months(int first, int last) {}
+
+  private record Key(
+      String org, String source, String eventType, Instant payloadTime, String eventId) {
+    /** Names the values as {@link #isAfter} expects them. */
+    Map<String, Object> parameters(String name) {
+      return Map.of(
+          name + "_org",
+          org,
+          name + "_source",
+          source,
+          name + "_event_type",
+          eventType,
+          name + "_payload_time",
+          payloadTime,
+          name + "_event_id",
+          eventId);
+    }
+  }
 
   private final ClickHouseClient clickHouse;
   private final int maxPageRows;
@@ -53,15 +75,15 @@ public final class StoredEvents {
   public void read(
       UnaryOperator<String> filter, Map<String, Object> values, Consumer<StoredEvent> reader) {
     UnaryOperator<String> filtered = page -> page + " AND " + filter.apply(page);
-    for (Map<String, String> months : monthRanges(filtered.apply("true"), values)) {
+    for (Months months : monthRanges(filtered.apply("true"), values)) {
       Map<String, Object> parameters = new HashMap<>(values);
-      parameters.putAll(months);
+      parameters.putAll(Map.of("first_month", months.first(), "last_month", months.last()));
       String remaining = IN_MONTHS;
-      List<String> lastKey = lastKeyOfPage(filtered.apply(remaining), parameters);
-      while (!lastKey.isEmpty()) {
-        parameters.putAll(keyParameters("last", lastKey));
+      Optional<Key> lastKey = lastKeyOfPage(filtered.apply(remaining), parameters);
+      while (lastKey.isPresent()) {
+        parameters.putAll(lastKey.get().parameters("last"));
         readPage(filtered.apply(remaining + " AND NOT " + isAfter("last", 0)), parameters, reader);
-        parameters.putAll(keyParameters("previous", lastKey));
+        parameters.putAll(lastKey.get().parameters("previous"));
         remaining = IN_MONTHS + " AND " + isAfter("previous", 0);
         lastKey = lastKeyOfPage(filtered.apply(remaining), parameters);
       }
@@ -69,53 +91,37 @@ public final class StoredEvents {
   }
 
   /**
-   * Returns ranges of months that cover the matching events, as parameters of {@link #IN_MONTHS}.
-   * Small months share a range of about one page: each range costs three queries, and one sender
-   * can fill 1,560 months.
+   * Returns ranges of months that cover the matching events. Small months share a range of about
+   * one page: each range costs three queries, and one sender can fill 1,560 months.
    */
-  List<Map<String, String>> monthRanges(String condition, Map<String, Object> values) {
+  List<Months> monthRanges(String condition, Map<String, Object> values) {
     String sql =
         """
-        SELECT min(month) AS first, max(month) FROM (
+        SELECT min(month) AS first, max(month) AS last FROM (
             SELECT month, sum(events) OVER (ORDER BY month) AS total
             FROM (SELECT toYYYYMM(payload_time) AS month, count() AS events
                   FROM normalized_events WHERE %s GROUP BY month))
         GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first""";
-    List<Map<String, String>> ranges = new ArrayList<>();
-    clickHouse.rows(
+    return clickHouse.list(
         Sql.of(sql.formatted(condition)).bindAll(values).bind("page_rows", maxPageRows),
-        row ->
-            ranges.add(
-                Map.of("first_month", row.get(0).asText(), "last_month", row.get(1).asText())));
-    return ranges;
+        Months.class);
   }
 
   /** Returns the last key of the next page; empty if no row is left. */
-  private List<String> lastKeyOfPage(String condition, Map<String, Object> parameters) {
+  private Optional<Key> lastKeyOfPage(String condition, Map<String, Object> parameters) {
     String sql =
         """
         SELECT %1$s FROM (
             SELECT %1$s, sum(least(payload_size, {stored_bytes:UInt32})) OVER (ORDER BY %1$s ROWS UNBOUNDED PRECEDING) AS bytes
             FROM (SELECT %1$s, payload_size FROM normalized_events WHERE %2$s ORDER BY %1$s LIMIT {page_rows:UInt32}))
         WHERE bytes <= {page_bytes:UInt64} ORDER BY (%1$s) DESC LIMIT 1""";
-    List<String> key = new ArrayList<>();
-    clickHouse.rows(
+    Sql lastKey =
         Sql.of(sql.formatted(KEY, condition))
             .bindAll(parameters)
             .bind("stored_bytes", NormalizedEvent.Payload.MAX_STORED_BYTES)
             .bind("page_rows", maxPageRows)
-            .bind("page_bytes", MAX_PAGE_BYTES),
-        row -> row.forEach(value -> key.add(value.asText())));
-    return key;
-  }
-
-  /** Names the values of a key as {@link #isAfter} expects them. */
-  private static Map<String, String> keyParameters(String keyName, List<String> key) {
-    Map<String, String> parameters = new HashMap<>();
-    for (int i = 0; i < key.size(); i++) {
-      parameters.put(keyName + "_" + KEY_COLUMNS.get(i), key.get(i));
-    }
-    return parameters;
+            .bind("page_bytes", MAX_PAGE_BYTES);
+    return clickHouse.list(lastKey, Key.class).stream().findFirst();
   }
 
   /**

@@ -75,9 +75,10 @@ public final class FreshnessBench extends Benchmark {
             "timed out waiting for the rows of " + acceptedNanosById.size() + " events");
       }
       if (!acceptedNanosById.isEmpty()) {
-        analyst.rows(
+        analyst.forEach(
             VISIBLE_EVENTS.bind("ids", acceptedNanosById.keySet()),
-            row -> seconds.add(secondsSince(acceptedNanosById.remove(row.get(0).asText()))));
+            String.class,
+            id -> seconds.add(secondsSince(acceptedNanosById.remove(id))));
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -38,6 +38,14 @@ public record FactReads(ClickHouseClient clickHouse) {
   private static final String CHECKSUM =
       "SELECT sum(bitXor(row_id, version)) AS of_table FROM %s FINAL WHERE org = {org:String}";
 
+  private static final Sql VIEWS =
+      Sql.of(
+          """
+          SELECT name, as_select FROM system.tables
+          WHERE engine = 'View' AND lower(database) NOT IN ('system', 'information_schema')""");
+
+  private record View(String name, String asSelect) {}
+
   /** Returns whether a query names a table of facts, itself or through any views. */
   public boolean readsFacts(String sql) {
     Set<String> words = wordsOf(sql);
@@ -48,10 +56,8 @@ public record FactReads(ClickHouseClient clickHouse) {
   public Set<String> wordsOf(String sql) {
     Set<String> words = new HashSet<>();
     Map<String, String> views = new HashMap<>();
-    clickHouse.rows(
-        "SELECT name, as_select FROM system.tables WHERE engine = 'View'"
-            + " AND lower(database) NOT IN ('system', 'information_schema')",
-        row -> views.merge(row.get(0).asText(), row.get(1).asText() + " ", String::concat));
+    clickHouse.forEach(
+        VIEWS, View.class, view -> views.merge(view.name(), view.asSelect() + " ", String::concat));
     Deque<String> queries = new ArrayDeque<>();
     queries.add(sql);
     while (!queries.isEmpty()) {

@@ -1,18 +1,12 @@
 package dev.hookline.factstore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.WorkflowRun;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds what was inserted between two {@link Position positions}. */
@@ -22,6 +16,9 @@ record InsertLog(ClickHouseClient clickHouse) {
   record InsertedRows(
       InputTable<?> table, String org, RepositoryKey repository, long rows, ChangedIds ids) {}
 
+  private record NewObjects(
+      String table, String org, String source, long repository, long rows, Set<String> ids) {}
+
   private static final List<String> TABLES =
       Stream.concat(
               Stream.concat(ScopeMarks.FACT_TABLES.stream(), Stream.of("catalogs")),
@@ -30,59 +27,50 @@ record InsertLog(ClickHouseClient clickHouse) {
 
   private static final String POSITION =
       """
-      SELECT toUnixTimestamp64Milli(now64(3)), toInt64(now()) - uptime(), groupArray((table, parts, mutations, sweeps))
+      SELECT now64(3) AS time, toInt64(now()) - uptime() AS server_start,
+          CAST(groupArray((table, (parts, mutations, sweeps))), 'Map(String, Tuple(
+              parts Array(Tuple(first_block Int64, last_block Int64)), mutations Int64, sweeps Map(String, Int64)))') AS tables
       FROM (
           SELECT table, arraySort(groupArrayIf(blocks, id = '')) AS parts,
               toInt64(groupBitXorIf(cityHash64(id, is_done), id != '' AND swept_from = '')) AS mutations,
-              groupArrayIf([id, swept_from], swept_from != '' AND is_done) AS sweeps
+              groupArrayIf((id, toInt64OrZero(swept_from)), swept_from != '' AND is_done) AS sweeps
           FROM (
-              SELECT table, [min_block_number, max_block_number] AS blocks, '' AS id, 0 AS is_done, '' AS swept_from
+              SELECT table, (min_block_number, max_block_number) AS blocks, '' AS id, 0 AS is_done, '' AS swept_from
               FROM system.parts
               WHERE database = currentDatabase() AND table IN {tables:Array(String)} AND active AND rows > 0
               UNION ALL
-              SELECT table, [], mutation_id, is_done, extract(command, 'erasure changed rows from block ([0-9]+)')
+              SELECT table, (0, 0), mutation_id, is_done, extract(command, 'erasure changed rows from block ([0-9]+)')
               FROM system.mutations WHERE database = currentDatabase() AND table IN {tables:Array(String)})
           GROUP BY table)""";
 
   private static final String NEW_OBJECTS =
       """
-      SELECT '%s', org, source, %s AS repository, count(),
-          groupUniqArrayArray(%d)(arrayMap(value -> toString(value), %s))
+      SELECT '%s' AS table, org, source, %s AS repository, count() AS rows,
+          groupUniqArrayArray(%d)(arrayMap(value -> toString(value), %s)) AS ids
       FROM %s GROUP BY org, source, repository""";
 
   /** An issue's facts are in its current project, while a transition may name a former project. */
   private static final String PROJECTS_OF_TRANSITIONS =
       """
-      SELECT 'issues', org, source, repo_id, toUInt64(0), groupUniqArray(%d)(toString(id))
+      SELECT 'issues' AS table, org, source, repo_id AS repository, toUInt64(0) AS rows, groupUniqArray(%d)(toString(id)) AS ids
       FROM issues FINAL WHERE (org, source, id) IN (SELECT org, source, issue_id FROM %s)
       GROUP BY org, source, repo_id""";
 
   private static final String WRITTEN_BY_OTHERS =
-      "SELECT DISTINCT org, scope FROM %s AND toInt64(writer) <> {writer:Int64}";
+      "SELECT DISTINCT org, scope AS name FROM %s AND toInt64(writer) <> {writer:Int64}";
 
   /** The project that an issue left has no insert. Its facts may also be written after the move. */
   private static final String FORMER_PROJECTS =
       """
       WITH changed AS (SELECT org, source, id FROM %s UNION ALL SELECT org, source, id FROM %s)
-      SELECT DISTINCT org, scope FROM fact_issues FINAL
+      SELECT DISTINCT org, scope AS name FROM fact_issues FINAL
       WHERE (org, scope, row_id) IN (SELECT org, scope, row_id FROM fact_issues WHERE (org, source, id) IN changed)
           AND (org, source, id, repo_id) NOT IN (
               SELECT org, source, id, repo_id FROM issues FINAL WHERE (org, source, id) IN changed)""";
 
   /** Returns the current position. It costs one query of ClickHouse's metadata. */
   Position position() {
-    JsonNode row = union(List.of(Sql.of(POSITION).bind("tables", TABLES)), json -> json).get(0);
-    Map<String, Position.Table> tables = new HashMap<>();
-    for (JsonNode table : row.get(2)) {
-      List<Position.Part> parts = new ArrayList<>();
-      for (JsonNode blocks : table.get(1)) {
-        parts.add(new Position.Part(blocks.get(0).asLong(), blocks.get(1).asLong()));
-      }
-      Map<String, Long> sweeps = new HashMap<>();
-      table.get(3).forEach(sweep -> sweeps.put(sweep.get(0).asText(), sweep.get(1).asLong()));
-      tables.put(table.get(0).asText(), new Position.Table(parts, table.get(2).asLong(), sweeps));
-    }
-    return new Position(Instant.ofEpochMilli(row.get(0).asLong()), row.get(1).asLong(), tables);
+    return clickHouse.one(Sql.of(POSITION).bind("tables", TABLES), Position.class);
   }
 
   /** Returns where objects were inserted. From the start, it lists no ids. */
@@ -98,7 +86,7 @@ record InsertLog(ClickHouseClient clickHouse) {
       Sql transitions = to.newRows(from, "issue_transitions");
       queries.add(Conditions.format(PROJECTS_OF_TRANSITIONS, ChangedIds.MAX_IDS + 1, transitions));
     }
-    return union(queries, InsertLog::insertedRows);
+    return union(queries, NewObjects.class).stream().map(InsertLog::insertedRows).toList();
   }
 
   /** Returns the organisations that have a new catalog. */
@@ -125,7 +113,7 @@ record InsertLog(ClickHouseClient clickHouse) {
           Conditions.format(
               FORMER_PROJECTS, to.newRows(from, "issues"), to.newRows(from, "fact_issues")));
     }
-    return union(queries, row -> new Scope(row.get(0).asText(), row.get(1).asText()));
+    return union(queries, Scope.class);
   }
 
   /** A child pipeline also changes its parent. */
@@ -143,23 +131,15 @@ record InsertLog(ClickHouseClient clickHouse) {
         newRows);
   }
 
-  private static InsertedRows insertedRows(JsonNode row) {
-    InputTable<?> table = InputTable.named(row.get(0).asText());
-    Set<String> ids = new HashSet<>();
-    row.get(5).forEach(id -> ids.add(id.asText()));
+  private static InsertedRows insertedRows(NewObjects row) {
+    InputTable<?> table = InputTable.named(row.table());
+    ChangedIds ids =
+        row.ids().isEmpty() ? ChangedIds.NONE : ChangedIds.of(table.group(), row.ids());
     return new InsertedRows(
-        table,
-        row.get(1).asText(),
-        new RepositoryKey(row.get(2).asText(), Long.parseUnsignedLong(row.get(3).asText())),
-        row.get(4).asLong(),
-        ids.isEmpty() ? ChangedIds.NONE : ChangedIds.of(table.group(), ids));
+        table, row.org(), new RepositoryKey(row.source(), row.repository()), row.rows(), ids);
   }
 
-  private <T> List<T> union(List<Sql> queries, Function<JsonNode, T> parser) {
-    List<T> rows = new ArrayList<>();
-    if (!queries.isEmpty()) {
-      clickHouse.rows(Conditions.union(queries), row -> rows.add(parser.apply(row)));
-    }
-    return rows;
+  private <T> List<T> union(List<Sql> queries, Class<T> type) {
+    return queries.isEmpty() ? List.of() : clickHouse.list(Conditions.union(queries), type);
   }
 }

@@ -1,6 +1,5 @@
 package dev.hookline.factstore;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.Map;
@@ -25,8 +24,12 @@ public final class InsertWatcher {
    * @param query has {@code FROM %s}, which further conditions follow with {@code AND}
    * @param reset runs first if all rows count as new: at the start, and if rows may have vanished
    */
-  public void poll(
-      String query, Map<String, String> parameters, Runnable reset, Consumer<JsonNode> consumer) {
+  public <T> void poll(
+      String query,
+      Map<String, String> parameters,
+      Runnable reset,
+      Class<T> type,
+      Consumer<T> consumer) {
     Position next = new InsertLog(clickHouse).position();
     if (!next.continues(position)) {
       position = Position.START;
@@ -34,7 +37,7 @@ public final class InsertWatcher {
     }
     if (next.hasNewRows(position, table)) {
       Sql newRows = Conditions.format(query, next.newRows(position, table));
-      clickHouse.rows(newRows.bindAll(parameters), consumer);
+      clickHouse.forEach(newRows.bindAll(parameters), type, consumer);
     }
     position = next;
   }

@@ -50,7 +50,12 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
     }
   }
 
-  private static final Sql NOW = Sql.of("SELECT 'now', toUInt64(toUnixTimestamp64Micro(now64(6)))");
+  private record MaxVersion(String table, long maxVersion) {}
+
+  private record Row(String org, String scope, String state, String error, long checksum) {}
+
+  private static final Sql NOW =
+      Sql.of("SELECT 'now' AS table, toUInt64(toUnixTimestamp64Micro(now64(6))) AS max_version");
 
   static ScopeMarks read(ClickHouseClient clickHouse, List<Task> tasks) {
     Sql condition = condition(tasks.stream().map(Task::scope).toList());
@@ -62,23 +67,21 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
       String limit =
           wereCompared && !table.equals(TABLE) ? "LIMIT 1 SETTINGS max_block_size = 1" : "";
       String query =
-          "SELECT '%1$s', max(version) FROM (SELECT version FROM %1$s WHERE %%s %2$s)"
-              .formatted(table, limit);
-      maxima.add(Conditions.format(query, condition));
+          "SELECT '%s' AS table, max(version) AS max_version FROM (SELECT version FROM %s WHERE %s %s)";
+      maxima.add(Conditions.format(query, table, table, condition, limit));
     }
     Map<String, Long> versions = new HashMap<>();
-    clickHouse.rows(
-        Conditions.union(maxima), row -> versions.put(row.get(0).asText(), row.get(1).asLong()));
+    clickHouse.forEach(
+        Conditions.union(maxima),
+        MaxVersion.class,
+        row -> versions.put(row.table(), row.maxVersion()));
     versions.values().removeIf(version -> version == 0);
     Map<Scope, Mark> marks = new HashMap<>();
-    clickHouse.rows(
-        Conditions.format(
-            "SELECT org, scope, state, error, toInt64(checksum) FROM fact_scopes FINAL WHERE %s",
-            condition),
-        row ->
-            marks.put(
-                new Scope(row.get(0).asText(), row.get(1).asText()),
-                new Mark(row.get(2).asText(), row.get(3).asText(), row.get(4).asLong())));
+    String select = "SELECT org, scope, state, error, checksum FROM fact_scopes FINAL WHERE %s";
+    for (Row row : clickHouse.list(Conditions.format(select, condition), Row.class)) {
+      marks.put(
+          new Scope(row.org(), row.scope()), new Mark(row.state(), row.error(), row.checksum()));
+    }
     return new ScopeMarks(marks, Collections.max(versions.values()) + 1, versions.keySet());
   }
 

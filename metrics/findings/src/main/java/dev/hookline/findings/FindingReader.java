@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,9 +32,11 @@ final class FindingReader {
   FindingReader(ClickHouseClient clickhouse, Weeks weeks) {
     this.clickhouse = clickhouse;
     this.weeks = weeks;
-    clickhouse.rows(
+    record Owner(String service, String team) {}
+    clickhouse.forEach(
         OWNERS.bind("org", weeks.org()),
-        row -> teamOfService.put(row.get(0).asText(), row.get(1).asText()));
+        Owner.class,
+        row -> teamOfService.put(row.service(), row.team()));
   }
 
   /** Returns each service and team, and the organisation unless it has only one service. */
@@ -57,10 +58,8 @@ final class FindingReader {
     if (subjects.keySet().stream().filter(subject -> !subject.services().isEmpty()).count() < 2) {
       subjects.keySet().removeIf(subject -> subject.kind().equals(Subject.ORGANISATION));
     }
-    Set<Integer> silentWeeks = new HashSet<>();
-    clickhouse.forEachRow(
-        weeks.query("silent-weeks.sql", 0).bind("weeks", Series.WEEKS),
-        row -> silentWeeks.add(row.get("week").asInt()));
+    Sql silent = weeks.query("silent-weeks.sql", 0).bind("weeks", Series.WEEKS);
+    Set<Integer> silentWeeks = Set.copyOf(clickhouse.list(silent, Integer.class));
     return subjects.entrySet().stream()
         .map(subject -> new SubjectHistory(subject.getKey(), subject.getValue(), silentWeeks))
         .toList();

@@ -1,10 +1,10 @@
 package dev.hookline.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
@@ -15,12 +15,10 @@ import dev.hookline.contract.WireRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -52,6 +50,21 @@ public final class Audit {
 
   /** The step at which the audit holds all records in memory. */
   public static final String COMPARING = "comparing rows";
+
+  private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
+
+  private record Copies(int inPartition, long atOffset, long rows, long blocks) {
+    String describe() {
+      String cause =
+          blocks == 1
+              ? "in one block: it was accepted again after its token was dropped"
+              : "in " + blocks + " blocks: its record was read again";
+      return "the event at partition %s, offset %s is stored %s times, %s"
+          .formatted(inPartition, atOffset, rows, cause);
+    }
+  }
+
+  private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
   private final Connections connections;
   private final Optional<Instant> since;
@@ -209,10 +222,7 @@ public final class Audit {
   }
 
   static AuditQueries nearChangedHours(ClickHouseClient clickHouse, AuditQueries queries) {
-    List<Instant> hours = new ArrayList<>();
-    clickHouse.rows(
-        queries.eventHours(), row -> hours.add(Instant.ofEpochSecond(row.get(0).asLong())));
-    return queries.near(hours);
+    return queries.near(clickHouse.list(queries.eventHours(), Instant.class));
   }
 
   private AuditReport.Example nothingCompared() {
@@ -240,31 +250,31 @@ public final class Audit {
   /** Adds the rejects and rows within the offsets. */
   static void addRows(
       ClickHouseClient clickHouse, AuditQueries queries, AuditComparison comparison) {
-    clickHouse.rows(
+    clickHouse.forEach(
         queries.rejectedRows(),
+        Reject.class,
         row ->
             comparison.reject(
-                row.get(3).asInt(),
-                row.get(4).asLong(),
-                row.get(0).asText() + ":" + row.get(1).asText() + ":" + row.get(2).asText(),
-                row.get(5).asText()));
-    clickHouse.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
-    clickHouse.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
+                row.kafkaPartition(), row.kafkaOffset(), row.identity(), row.reason()));
+    clickHouse.forEach(queries.eventRows(), EventRow.class, comparison::row);
+    clickHouse.forEach(queries.physicalRows(), EventRow.class, comparison::physicalRow);
   }
 
   private void compareRows(WebhookLog log, AuditQueries queries, AuditComparison comparison) {
     addRows(clickHouse, queries, comparison);
-    clickHouse.rows(
-        queries.duplicatesOutsideRange(), row -> comparison.rowOutsideRange(eventRow(row)));
+    clickHouse.forEach(
+        queries.duplicatesOutsideRange(), EventRow.class, comparison::rowOutsideRange);
     if (since.isPresent()) {
-      clickHouse.rows(
+      clickHouse.forEach(
           queries.physicalDuplicatesOutsideRange(),
-          row -> comparison.physicalRowOutsideRange(eventRow(row)));
+          EventRow.class,
+          comparison::physicalRowOutsideRange);
     }
     findEarlierRows(queries, comparison);
     List<EventRow> newerRows = new ArrayList<>();
     // Read the rows before the log's end: a record is in the log before its row exists.
-    clickHouse.rows(queries.rowsBeyondRange(), row -> addBounded(newerRows, eventRow(row)));
+    clickHouse.forEach(
+        queries.rowsBeyondRange(), EventRow.class, row -> addBounded(newerRows, row));
     OffsetRanges now = log.now();
     newerRows.stream()
         .filter(row -> !now.ranges().containsKey(row.partition()) || row.offset() >= end(now, row))
@@ -277,8 +287,8 @@ public final class Audit {
     for (int from = 0; from < missing.size(); from += AuditQueries.MAX_IDENTITIES) {
       List<String> batch =
           missing.subList(from, Math.min(missing.size(), from + AuditQueries.MAX_IDENTITIES));
-      clickHouse.rows(
-          queries.rowsWithIdentityHashes(batch), row -> comparison.rowOutsideRange(eventRow(row)));
+      clickHouse.forEach(
+          queries.rowsWithIdentityHashes(batch), EventRow.class, comparison::rowOutsideRange);
     }
   }
 
@@ -296,38 +306,12 @@ public final class Audit {
     return log.ranges().get(row.partition()).to();
   }
 
-  static EventRow eventRow(JsonNode row) {
-    return new EventRow(
-        row.get(0).asText(),
-        row.get(1).asText(),
-        row.get(2).asText(),
-        row.get(3).asInt(),
-        row.get(4).asLong(),
-        row.get(5).asText(),
-        row.get(6).asInt() != 0,
-        row.path(7).asText(""));
-  }
-
   /** Returns examples of rows that are stored more than once, with the likely cause. */
   private List<AuditReport.Example> physicalDuplicates(AuditQueries queries) {
-    List<AuditReport.Example> examples = new ArrayList<>();
-    clickHouse.rows(
-        queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD),
-        row ->
-            examples.add(
-                new AuditReport.Example(
-                    "physical_duplicates",
-                    String.format(
-                        "the event at partition %s, offset %s is stored %s times, %s",
-                        row.get(0).asText(),
-                        row.get(1).asText(),
-                        row.get(2).asText(),
-                        row.get(3).asLong() == 1
-                            ? "in one block: it was accepted again after its token was dropped"
-                            : "in "
-                                + row.get(3).asText()
-                                + " blocks: its record was read again"))));
-    return examples;
+    Sql sql = queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD);
+    return clickHouse.list(sql, Copies.class).stream()
+        .map(copies -> new AuditReport.Example("physical_duplicates", copies.describe()))
+        .toList();
   }
 
   static boolean hasGrown(WebhookLog log, OffsetRanges offsets) {
@@ -341,17 +325,12 @@ public final class Audit {
    */
   private String counts(WebhookLog log, OffsetRanges offsets, AuditQueries queries) {
     boolean live = hasGrown(log, offsets);
-    Set<String> counts = new HashSet<>();
-    clickHouse.rows(
-        queries.counts(),
-        row ->
-            counts.add(
-                String.format(
-                    "%s rows, %s seen, %s rejected%s",
-                    row.get(0).asText(),
-                    row.get(1).asText(),
-                    row.get(2).asText(),
-                    live ? "" : ", windows " + row.get(3).asText())));
-    return String.join("", counts);
+    Counts counts = clickHouse.one(queries.counts(), Counts.class);
+    return "%s rows, %s seen, %s rejected%s"
+        .formatted(
+            counts.physicalRows(),
+            counts.rows(),
+            counts.rejected(),
+            live ? "" : ", windows " + counts.windows());
   }
 }

@@ -1,11 +1,10 @@
 package dev.hookline.audit;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,22 +22,13 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
 
   private static final String NEWEST =
       """
-      SELECT topic_id, toUnixTimestamp64Milli(complete_until),
-          JSONExtractKeysAndValues(report, 'to_offsets', 'Int64')
+      SELECT topic_id, complete_until, JSONExtract(report, 'to_offsets', 'Map(String, Int64)') AS ends
       FROM audits WHERE audited_at = (
           SELECT argMax(audited_at, (complete_until, started_at))
           FROM audits WHERE complete_until IS NOT NULL) AND complete_until IS NOT NULL""";
 
   static AuditPosition read(ClickHouseClient clickHouse) {
-    List<AuditPosition> found = new ArrayList<>();
-    clickHouse.rows(
-        NEWEST,
-        row -> {
-          Map<Integer, Long> ends = new HashMap<>();
-          row.get(2).forEach(end -> ends.put(end.get(0).asInt(), end.get(1).asLong()));
-          Instant until = Instant.ofEpochMilli(row.get(1).asLong());
-          found.add(new AuditPosition(row.get(0).asText(), ends, until));
-        });
+    List<AuditPosition> found = clickHouse.list(Sql.of(NEWEST), AuditPosition.class);
     return found.isEmpty() ? new AuditPosition("", Map.of(), Instant.EPOCH) : found.get(0);
   }
 

@@ -37,7 +37,7 @@ public final class AuditQueries {
 
   /** An offset of an earlier topic is selected as -1, which is in no range. */
   private static final String EVENT_COLUMNS =
-      "org, source, event_id, kafka_partition, if(%s, kafka_offset, -1) AS offset_in_topic, content_hash, late"
+      "org, source, event_id, kafka_partition AS partition, if(%s, kafka_offset, -1) AS offset, content_hash, late, '' AS payload_hash"
           .formatted(OffsetRanges.IS_TOPIC_SQL);
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
@@ -91,7 +91,7 @@ public final class AuditQueries {
             .sql("near_hour", "hour" + isNear);
   }
 
-  /** Selects the hours of the audited events, in epoch seconds, in ascending order. */
+  /** Selects the hours of the audited events, in ascending order. */
   public Sql eventHours() {
     return query(file("event_hours"));
   }
@@ -106,17 +106,12 @@ public final class AuditQueries {
     return new AuditQueries(this, hours);
   }
 
-  /**
-   * Selects kafka_partition and kafka_offset of the rows and rejects within the audited offsets.
-   */
+  /** Selects partition and offset of the rows and rejects within the audited offsets. */
   public Sql storedOffsets() {
     return query(file("stored_offsets"));
   }
 
-  /**
-   * Selects the events within the audited offsets, after FINAL: org, source, event_id,
-   * kafka_partition, kafka_offset, content_hash, late.
-   */
+  /** Selects the events within the audited offsets, after FINAL, each as an {@link EventRow}. */
   public Sql eventRows() {
     return query("SELECT ${event_columns} FROM v_events WHERE ${in_range}");
   }
@@ -190,9 +185,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects every stored row within the audited offsets, including duplicates that FINAL hides: the
-   * columns of {@link #eventRows()} and payload_hash, the SHA-256 of the payload in hex, empty for
-   * NULL.
+   * Selects every stored row within the audited offsets, including duplicates that FINAL hides.
+   * Only this query fills {@link EventRow#payloadHash}.
    */
   public Sql physicalRows() {
     return query(file("stored_rows"));
@@ -208,7 +202,7 @@ public final class AuditQueries {
     return query(file("stored_copies")).bind("limit", limit);
   }
 
-  /** Selects rejected records: org, source, event_id, kafka_partition, kafka_offset, reason. */
+  /** Selects rejected records: identity, kafka_partition, kafka_offset, reason. */
   public Sql rejectedRows() {
     return query(file("rejected_rows"));
   }

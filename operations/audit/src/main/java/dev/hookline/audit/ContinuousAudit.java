@@ -1,6 +1,5 @@
 package dev.hookline.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -34,10 +33,12 @@ public final class ContinuousAudit implements AutoCloseable {
 
   private static final String HISTORY =
       """
-      SELECT toUnixTimestamp64Milli(max(audited_at)) AS last,
+      SELECT max(audited_at) AS last,
           maxIf(started_at, NOT ok) > maxIf(started_at, ok) AS failed,
           countIf(ok AND accepted > 0) AS passed
       FROM audits WHERE continuous OR complete_until IS NOT NULL""";
+
+  private record History(Instant last, boolean failed, long passed) {}
 
   private final Connections connections;
   private final FactStore facts;
@@ -95,14 +96,13 @@ public final class ContinuousAudit implements AutoCloseable {
     Map<Integer, Long> committed = log.committed();
     OffsetRanges all = log.now();
     AuditPosition position = AuditPosition.read(clickHouse);
-    JsonNode history = clickHouse.query(Sql.of(HISTORY)).at("/data/0");
+    History history = clickHouse.one(Sql.of(HISTORY), History.class);
     OffsetRanges inserted = position.next(all, committedBefore, maxRecords);
     committedBefore = committed;
-    Instant last = Instant.ofEpochMilli(history.path("last").asLong());
     // After a stored failure, wait for the full interval.
     boolean due =
-        !startedAt.isBefore(last.plus(interval))
-            || (history.path("failed").asInt() == 0
+        !startedAt.isBefore(history.last().plus(interval))
+            || (!history.failed()
                 && (hasBacklog || differedBefore || missingRows.anyIn(log, inserted)));
     if (!due) {
       return Optional.empty();
@@ -117,7 +117,7 @@ public final class ContinuousAudit implements AutoCloseable {
             !position.isContinuedBy(offsets));
     AuditReport report =
         new IncrementalAudit(connections, facts, sleeper)
-            .run(log, offsets, coverage, history.path("passed").asLong());
+            .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report);
   }

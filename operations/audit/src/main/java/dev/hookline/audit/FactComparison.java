@@ -4,6 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.FactStore.Mismatch;
@@ -139,11 +140,11 @@ final class FactComparison {
   }
 
   private Map<Scope, String> versions() {
+    record Row(String org, String scope, String version) {}
+    Sql sql = Sql.of("SELECT org, scope, version FROM fact_scopes FINAL");
     Map<Scope, String> versions = new HashMap<>();
-    clickHouse.rows(
-        "SELECT org, scope, version FROM fact_scopes FINAL",
-        row ->
-            versions.put(new Scope(row.get(0).asText(), row.get(1).asText()), row.get(2).asText()));
+    clickHouse.forEach(
+        sql, Row.class, row -> versions.put(new Scope(row.org(), row.scope()), row.version()));
     return versions;
   }
 

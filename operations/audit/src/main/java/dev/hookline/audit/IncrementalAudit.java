@@ -150,9 +150,8 @@ final class IncrementalAudit {
         },
         read -> {});
     Audit.addRows(clickHouse, queries, comparison);
-    clickHouse.rows(
-        queries.copiesOutsideRange(),
-        row -> comparison.physicalRowOutsideRange(Audit.eventRow(row)));
+    clickHouse.forEach(
+        queries.copiesOutsideRange(), EventRow.class, comparison::physicalRowOutsideRange);
     // The row of a redelivery may be older than the offsets.
     List<String> missing =
         comparison.missing(Integer.MAX_VALUE).stream()
@@ -162,7 +161,7 @@ final class IncrementalAudit {
       List<EventRow> found = new ArrayList<>();
       int to = Math.min(missing.size(), from + AuditQueries.MAX_EVENT_IDS);
       for (Sql lookup : queries.rowsWithIds(missing.subList(from, to))) {
-        clickHouse.rows(lookup, row -> found.add(Audit.eventRow(row)));
+        found.addAll(clickHouse.list(lookup, EventRow.class));
       }
       if (found.isEmpty()) {
         break; // These are lost. Searching for the others would only delay the report.

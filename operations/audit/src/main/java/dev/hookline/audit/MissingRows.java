@@ -63,7 +63,7 @@ final class MissingRows {
     identities.forEach(identity -> missing.add(identity.toString()));
     for (Sql lookup :
         queries.rowsWithIds(identities.stream().map(EventIdentity::eventId).toList())) {
-      clickHouse.rows(lookup, row -> missing.remove(Audit.eventRow(row).identity()));
+      clickHouse.forEach(lookup, EventRow.class, row -> missing.remove(row.identity()));
     }
     if (missing.isEmpty()) {
       duplicates.addAll(absent);
@@ -74,9 +74,7 @@ final class MissingRows {
   /** Returns offsets without a row, up to the lookup limit of one query. Skips known duplicates. */
   private Set<Offset> withoutRow(AuditQueries queries, OffsetRanges offsets) {
     Set<Offset> explained = new HashSet<>(duplicates);
-    clickHouse.rows(
-        queries.storedOffsets(),
-        row -> explained.add(new Offset(row.get(0).asInt(), row.get(1).asLong())));
+    clickHouse.forEach(queries.storedOffsets(), Offset.class, explained::add);
     Set<Offset> absent = new HashSet<>();
     offsets
         .ranges()

@@ -1,14 +1,12 @@
 package dev.hookline.audit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,11 +41,7 @@ final class Recounts {
    * @param sql {@link AuditQueries#aggregateSummary}
    */
   Hours hours(Sql sql) throws InterruptedException {
-    return queryUntilStable(
-        sql,
-        row -> new Hours(row.get(0).asLong(), row.get(1).asLong(), Cells.of(row, 2, 3)),
-        Hours::differing,
-        (hours, both) -> new Hours(hours.cells, hours.unverified, both));
+    return queryUntilStable(sql, Hours.class, Hours::differing, Hours::narrowedTo);
   }
 
   /**
@@ -56,50 +50,44 @@ final class Recounts {
    * @param sql {@link AuditQueries#viewSummary}
    */
   View view(Sql sql) throws InterruptedException {
-    return queryUntilStable(
-        sql,
-        row -> new View(row.get(0).asLong(), Cells.of(row, 1, 3), Cells.of(row, 2, 4)),
-        View::differing,
-        (view, both) -> new View(view.cells, both, view.fewer.intersect(both)));
+    return queryUntilStable(sql, View.class, View::differing, View::narrowedTo);
   }
 
   private <T> T queryUntilStable(
-      Sql sql, Function<JsonNode, T> parser, Function<T, Cells> differing, Narrowed<T> narrowed)
+      Sql sql, Class<T> type, Function<T, Cells> differing, BiFunction<T, Cells, T> narrowed)
       throws InterruptedException {
-    T first = queryOnce(sql, parser);
+    T first = clickHouse.one(sql, type);
     Cells firstCells = differing.apply(first);
     if (firstCells.count == 0 || !deliveriesContinue.getAsBoolean()) {
       return first;
     }
     progress.accept("deliveries arrive: counting " + firstCells.count + " cells again");
     Sleeper.SYSTEM.sleep(firingAndFlush);
-    T second = queryOnce(sql, parser);
+    T second = clickHouse.one(sql, type);
     Cells secondCells = differing.apply(second);
     return firstCells.isComplete() && secondCells.isComplete()
-        ? narrowed.to(second, secondCells.intersect(firstCells))
+        ? narrowed.apply(second, secondCells.intersect(firstCells))
         : second;
-  }
-
-  private <T> T queryOnce(Sql sql, Function<JsonNode, T> parser) {
-    List<T> results = new ArrayList<>();
-    clickHouse.rows(sql, row -> results.add(parser.apply(row)));
-    return results.get(0);
-  }
-
-  private interface Narrowed<T> {
-    T to(T found, Cells differing);
   }
 
   /**
    * The recount of the hourly activity per person.
    *
    * @param cells cells in the stored result or in the recount
-   * @param unverified cells that could not be recounted
-   * @param differing cells that differ from the recount
+   * @param unverifiedCells cells that could not be recounted
+   * @param differingCells cells that differ from the recount
    */
-  record Hours(long cells, long unverified, Cells differing) {
+  record Hours(long cells, long unverifiedCells, long differingCells, SortedSet<String> examples) {
+    Cells differing() {
+      return new Cells(differingCells, examples);
+    }
+
+    Hours narrowedTo(Cells both) {
+      return new Hours(cells, unverifiedCells, both.count, both.texts);
+    }
+
     AuditReport.Aggregates summary() {
-      return new AuditReport.Aggregates(cells, unverified, differing.count);
+      return new AuditReport.Aggregates(cells, unverifiedCells, differingCells);
     }
   }
 
@@ -107,12 +95,26 @@ final class Recounts {
    * The recount of v_events_by_hour.
    *
    * @param cells cells that were compared
-   * @param differing cells that differ from the recount
-   * @param fewer differing cells in which the view counts too few events
+   * @param differingCells cells that differ from the recount
+   * @param fewerCells differing cells in which the view counts too few events
    */
-  record View(long cells, Cells differing, Cells fewer) {
+  record View(
+      long cells,
+      long differingCells,
+      long fewerCells,
+      SortedSet<String> examples,
+      SortedSet<String> fewerExamples) {
+    Cells differing() {
+      return new Cells(differingCells, examples);
+    }
+
+    View narrowedTo(Cells both) {
+      Cells fewer = new Cells(fewerCells, fewerExamples).intersect(both);
+      return new View(cells, both.count, fewer.count, both.texts, fewer.texts);
+    }
+
     AuditReport.Views summary() {
-      return new AuditReport.Views(cells, differing.count, fewer.count);
+      return new AuditReport.Views(cells, differingCells, fewerCells);
     }
   }
 
@@ -122,20 +124,14 @@ final class Recounts {
    * @param count the total number of cells
    * @param texts a description of each cell, up to {@link AuditQueries#MAX_CELLS} of them
    */
-  record Cells(long count, Set<String> texts) {
-
-    static Cells of(JsonNode row, int count, int texts) {
-      Set<String> all = new TreeSet<>();
-      row.get(texts).forEach(cell -> all.add(cell.asText()));
-      return new Cells(row.get(count).asLong(), all);
-    }
+  record Cells(long count, SortedSet<String> texts) {
 
     boolean isComplete() {
       return count <= AuditQueries.MAX_CELLS;
     }
 
     Cells intersect(Cells other) {
-      Set<String> both = new TreeSet<>(texts);
+      SortedSet<String> both = new TreeSet<>(texts);
       both.retainAll(other.texts);
       return new Cells(both.size(), both);
     }

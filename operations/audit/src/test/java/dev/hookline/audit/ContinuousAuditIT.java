@@ -6,6 +6,7 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.factstore.FactStore;
@@ -47,8 +48,8 @@ class ContinuousAuditIT extends AuditedLog {
     AuditReport.Coverage idle = reports.get(3).coverage();
     assertThat(idle.completeUntil()).contains(idle.startedAt());
     assertThat(status().figures())
-        .containsEntry("audit_ok", 1.0)
-        .containsKey("complete_age_seconds");
+        .containsEntry(Figure.AUDIT_OK, 1.0)
+        .containsKey(Figure.COMPLETE_AGE_SECONDS);
   }
 
   @Test
@@ -70,9 +71,11 @@ class ContinuousAuditIT extends AuditedLog {
     String audits = writer().text("SELECT * FROM audits", "JSONEachRow");
     writeCorrectRows();
     writer().text("INSERT INTO audits FORMAT JSONEachRow\n" + audits, "TSV");
-    assertThat(status().figures()).containsEntry("audit_ok", 0.0);
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_OK, 0.0);
     AuditLog.add(Optional.of(writer()), audit(TIMEOUT));
-    assertThat(status().figures()).containsEntry("audit_ok", 1.0).containsEntry("audit_lost", 0.0);
+    assertThat(status().figures())
+        .containsEntry(Figure.AUDIT_OK, 1.0)
+        .containsEntry(Figure.AUDIT_LOST, 0.0);
     assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 5L);
   }
 
@@ -107,10 +110,10 @@ class ContinuousAuditIT extends AuditedLog {
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll().orElseThrow().offsets().size()).isEqualTo(7);
     }
-    assertThat(status().figures()).containsEntry("audit_gap", 1.0);
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_GAP, 1.0);
 
     AuditLog.add(Optional.of(writer()), audit(TIMEOUT));
-    assertThat(status().figures()).containsEntry("audit_gap", 0.0);
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_GAP, 0.0);
   }
 
   @Test

@@ -20,7 +20,7 @@ public final class KnownEvents {
 
   private static final String STORED_KEYS =
       """
-      SELECT arrayJoin(import_keys), startsWith(event_id, {imported:String}) FROM normalized_events FINAL
+      SELECT arrayJoin(import_keys) AS key, startsWith(event_id, {imported:String}) AS imported FROM normalized_events FINAL
       WHERE org = {org:String} AND source = {source:String}""";
   private static final String IMPORTED_KEYS =
       """
@@ -29,7 +29,7 @@ public final class KnownEvents {
           AND payload_time >= {since:DateTime64(3, 'UTC')}""";
   private static final String FIRST_WEBHOOK =
       """
-      SELECT toUnixTimestamp(min(received_at)) FROM v_events
+      SELECT toDateTime(min(received_at)) FROM v_events
       WHERE org = {org:String} AND source = {source:String} AND NOT startsWith(event_id, {imported:String})
       GROUP BY org""";
 
@@ -49,6 +49,10 @@ public final class KnownEvents {
       SELECT event_type, payload FROM normalized_events FINAL PREWHERE empty(import_keys)
       WHERE org = {org:String} AND source = {source:String} AND source = 'gitlab' AND payload IS NOT NULL""";
 
+  private record StoredKey(long key, boolean imported) {}
+
+  private record Payload(String eventType, String payload) {}
+
   /** By key, the number of stored events that were not matched yet. */
   private final Map<Long, Integer> unmatched = new HashMap<>();
 
@@ -65,19 +69,22 @@ public final class KnownEvents {
     Map<String, String> parameters =
         Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
     KnownEvents known = new KnownEvents();
-    clickHouse.rows(
+    clickHouse.forEach(
         Sql.of(STORED_KEYS).bindAll(parameters),
-        row -> known.addStored(row.get(0).asLong(), row.get(1).asBoolean()));
+        StoredKey.class,
+        row -> known.addStored(row.key(), row.imported()));
     for (String payloads : List.of(REPLAYABLE_REJECTS, EVENTS_WITHOUT_KEYS)) {
-      clickHouse.rows(
+      clickHouse.forEach(
           Sql.of(payloads).bindAll(parameters),
+          Payload.class,
           row ->
-              keys.of(row.get(0).asText(), row.get(1).asText())
+              keys.of(row.eventType(), row.payload())
                   .forEach(key -> known.addStored(key.number(), false)));
     }
-    clickHouse.rows(
+    clickHouse.forEach(
         Sql.of(FIRST_WEBHOOK).bindAll(parameters),
-        row -> known.firstWebhook = Instant.ofEpochSecond(row.get(0).asLong()));
+        Instant.class,
+        time -> known.firstWebhook = time);
     return known;
   }
 
@@ -91,7 +98,7 @@ public final class KnownEvents {
             .bind("imported", EventKey.PREFIX)
             .bind("since", since.truncatedTo(ChronoUnit.SECONDS));
     KnownEvents known = new KnownEvents();
-    clickHouse.rows(importedKeys, row -> known.addStored(row.get(0).asLong(), true));
+    clickHouse.forEach(importedKeys, Long.class, key -> known.addStored(key, true));
     return known;
   }
 

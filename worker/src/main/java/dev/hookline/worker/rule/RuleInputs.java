@@ -2,9 +2,11 @@ package dev.hookline.worker.rule;
 
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What the result of a rule depends on. A rule is not run again while its inputs are equal.
@@ -20,16 +22,17 @@ record RuleInputs(Map<String, String> tableVersions, long clockTick) {
   private static final long MIN_TICKS_BEFORE_EXPIRY = 12;
 
   /** Each insert, mutation and truncation changes the names of a table's parts. */
-  private static final String TABLE_VERSIONS =
-      """
-      SELECT table, toString(sum(cityHash64(name, modification_time))) FROM system.parts
-      WHERE database = currentDatabase() AND active GROUP BY table""";
+  private static final Sql TABLE_VERSIONS =
+      Sql.of(
+          """
+      SELECT table, toString(sum(cityHash64(name, modification_time))) AS version FROM system.parts
+      WHERE database = currentDatabase() AND active GROUP BY table""");
 
   /** Returns a version of each table. Read the versions before the rule runs. */
   static Map<String, String> tableVersions(ClickHouseClient clickHouse) {
-    Map<String, String> versions = new HashMap<>();
-    clickHouse.rows(TABLE_VERSIONS, row -> versions.put(row.get(0).asText(), row.get(1).asText()));
-    return versions;
+    record Row(String table, String version) {}
+    return clickHouse.list(TABLE_VERSIONS, Row.class).stream()
+        .collect(Collectors.toMap(Row::table, Row::version));
   }
 
   static RuleInputs of(RuleQuery query, Map<String, String> allVersions, Instant until) {

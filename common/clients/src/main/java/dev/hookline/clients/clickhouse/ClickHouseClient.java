@@ -171,21 +171,44 @@ public final class ClickHouseClient {
     }
   }
 
-  /** Runs a SELECT whose result fits into memory, and returns its first column as text. */
+  /**
+   * Runs a SELECT whose result fits into memory, and returns its rows.
+   *
+   * <p>The column {@code repo_id} fills the record's component {@code repoId}. An array fills a
+   * List, a map a Map, a named tuple a record, and a time of any zone an Instant. A UInt64 keeps
+   * its bits in a long. NULL, nan and inf are null. Invalid UTF-8 becomes U+FFFD.
+   *
+   * @param type a record; or, for a single column, the type of its values
+   * @throws IllegalStateException if a column or a component has no counterpart, or a value does
+   *     not fit its component
+   */
+  public <T> List<T> list(Sql sql, Class<T> type) {
+    List<T> rows = new ArrayList<>();
+    forEach(sql, type, rows::add);
+    return rows;
+  }
+
+  /** Like {@link #list}, for a SELECT that always has one row. */
+  public <T> T one(Sql sql, Class<T> type) {
+    return list(sql, type).get(0);
+  }
+
+  /** Like {@link #list}, for a single column as text. */
   public List<String> strings(Sql sql) {
-    List<String> values = new ArrayList<>();
-    rows(sql, row -> values.add(row.get(0).asText()));
-    return values;
+    return list(sql, String.class);
   }
 
-  /** Runs a SELECT of any size, and passes each row as a JSON array. */
-  public void rows(Sql sql, Consumer<JsonNode> reader) {
-    readJsonRows(post(sql, "JSONCompactEachRow", Map.of()), reader);
-  }
-
-  /** Like {@link #rows(Sql, Consumer)}, for a statement without values. */
-  public void rows(String sql, Consumer<JsonNode> reader) {
-    rows(Sql.of(sql), reader);
+  /** Like {@link #list}, for a result of any size. It passes each row as it arrives. */
+  public <T> void forEach(Sql sql, Class<T> type, Consumer<T> reader) {
+    // The format also changes toString(tuple(time)), whose hash must be the same in a mutation.
+    String timeFormat = type == String.class ? "simple" : "iso";
+    Map<String, String> settings =
+        Map.of(
+            "date_time_output_format", timeFormat,
+            "output_format_json_quote_64bit_integers", "0",
+            "output_format_json_validate_utf8", "1");
+    readJsonRows(
+        post(sql, "JSONEachRow", settings), row -> reader.accept(RowMapper.map(row, type)));
   }
 
   /**
@@ -212,7 +235,7 @@ public final class ClickHouseClient {
     }
   }
 
-  /** Runs a SELECT of any size, and passes each row as a JSON object. */
+  /** Runs a SELECT of any size and with any columns, and passes each row as a JSON object. */
   public void forEachRow(Sql sql, Consumer<ObjectNode> reader) {
     Map<String, String> settings = querySettings();
     settings.put("output_format_json_validate_utf8", "1");

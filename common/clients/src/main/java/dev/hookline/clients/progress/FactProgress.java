@@ -8,7 +8,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,8 +41,8 @@ public record FactProgress(ClickHouseClient clickHouse) {
   private static final Sql FAILURES =
       Sql.of(
           """
-          SELECT org, count() AS scopes, min(scope) AS first_scope, argMin(error, scope) AS first_error
-          FROM fact_scopes FINAL WHERE state = 'failed' GROUP BY org ORDER BY org""");
+          SELECT org, count() AS scopes, min(s.scope) AS scope, argMin(s.error, s.scope) AS error
+          FROM fact_scopes AS s FINAL WHERE state = 'failed' GROUP BY org ORDER BY org""");
 
   /**
    * The scopes of an organisation that keep old facts, because they cannot be computed.
@@ -167,15 +166,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
     }
     Instant ofAll = organisations.remove(ALL);
     organisations.replaceAll((org, time) -> time.isAfter(ofAll) ? time : ofAll);
-    List<Failure> failures = new ArrayList<>();
-    for (JsonNode row : clickHouse.query(FAILURES).path("data")) {
-      failures.add(
-          new Failure(
-              row.path("org").asText(),
-              row.path("scopes").asLong(),
-              row.path("first_scope").asText(),
-              row.path("first_error").asText()));
-    }
+    List<Failure> failures = clickHouse.list(FAILURES, Failure.class);
     return new Reading(
         Instant.ofEpochMilli(rows.at("/0/now").asLong()), ofAll, organisations, failures);
   }

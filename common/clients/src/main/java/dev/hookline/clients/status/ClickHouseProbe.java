@@ -1,13 +1,11 @@
 package dev.hookline.clients.status;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import java.io.IOException;
 import java.util.Locale;
-import java.util.Map;
 
 /** Reads the row counts, the free disk space, the progress of the facts and the latest audit. */
 record ClickHouseProbe(ClickHouseClient clickHouse) {
@@ -25,9 +23,18 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       FROM internal_events_unmerged
       """;
 
+  private record Stored(
+      long rows,
+      long age,
+      long tooLarge,
+      long rejected,
+      long missing,
+      long diskFree,
+      long diskSize) {}
+
   void readInto(Status status) {
     try {
-      readFigures(status.figures());
+      readFigures(status);
       warnOfFullDisk(status);
       new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
@@ -44,8 +51,8 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   }
 
   static void warnOfFullDisk(Status status) {
-    double free = status.figures().get("disk_free_bytes");
-    double size = status.figures().get("disk_size_bytes");
+    double free = status.figures().get(Figure.DISK_FREE_BYTES);
+    double size = status.figures().get(Figure.DISK_SIZE_BYTES);
     if (free < size * MIN_FREE_DISK_SHARE) {
       status.warnings.add(
           String.format(
@@ -60,22 +67,22 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     FactProgress.Reading facts = new FactProgress(clickHouse).read();
     status.facts = facts;
     if (facts.hasFacts()) {
-      status.figures().put("facts_age_seconds", facts.age().toMillis() / 1000.0);
+      status.set(Figure.FACTS_AGE_SECONDS, facts.age());
     }
-    status.figures().put("failed_scopes", (double) facts.failedScopes());
+    status.set(Figure.FAILED_SCOPES, facts.failedScopes());
     status.warnings.addAll(facts.warnings(/* withErrors= */ true));
   }
 
-  private void readFigures(Map<String, Double> figures) {
-    JsonNode stored = clickHouse.query(Sql.of(STORED)).at("/data/0");
-    figures.put("rows", stored.path("rows").asDouble());
-    figures.put("rejected", stored.path("rejected").asDouble());
-    figures.put("missing", stored.path("missing").asDouble());
-    figures.put("too_large", stored.path("too_large").asDouble());
-    figures.put("disk_free_bytes", stored.path("disk_free").asDouble());
-    figures.put("disk_size_bytes", stored.path("disk_size").asDouble());
-    if (stored.path("rows").asLong() > 0) {
-      figures.put("newest_event_age_seconds", stored.path("age").asDouble());
+  private void readFigures(Status status) {
+    Stored stored = clickHouse.one(Sql.of(STORED), Stored.class);
+    status.set(Figure.ROWS, stored.rows());
+    status.set(Figure.REJECTED, stored.rejected());
+    status.set(Figure.MISSING, stored.missing());
+    status.set(Figure.TOO_LARGE, stored.tooLarge());
+    status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
+    status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());
+    if (stored.rows() > 0) {
+      status.set(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age());
     }
   }
 }

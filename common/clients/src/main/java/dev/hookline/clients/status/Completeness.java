@@ -69,18 +69,18 @@ public record Completeness(String level, String title, String reason, @Nullable 
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
-    if (count(status, "job_blocked") > 0) {
+    if (count(status, Figure.JOB_BLOCKED) > 0) {
       return bad(
           "The job is blocked",
           "ClickHouse does not accept a block of rows. Accepted events wait in Kafka until it does.");
     }
-    if (count(status, "skipped_blocks") > 0) {
-      return bad("Rows are missing", skippedBlocks((long) count(status, "skipped_blocks")));
+    if (count(status, Figure.SKIPPED_BLOCKS) > 0) {
+      return bad("Rows are missing", skippedBlocks((long) count(status, Figure.SKIPPED_BLOCKS)));
     }
-    if (count(status, "audit_lost") > 0) {
+    if (count(status, Figure.AUDIT_LOST) > 0) {
       return bad("Events are missing", lostEvents(status));
     }
-    if (status.figures().getOrDefault("audit_ok", 1.0) == 0) {
+    if (status.figures().getOrDefault(Figure.AUDIT_OK, 1.0) == 0) {
       return bad(
           "Audit failed", "The last audit found differences. Run 'hookline audit' to see them.");
     }
@@ -104,7 +104,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
 
   static String lostEvents(Status status) {
     return "ClickHouse is behind what the job has committed: the audit misses "
-        + status.text("audit_lost")
+        + status.text(Figure.AUDIT_LOST)
         + " events. Was it restored from an older copy? Run 'hookline recover' while Kafka has them.";
   }
 
@@ -116,29 +116,30 @@ public record Completeness(String level, String title, String reason, @Nullable 
 
   private static Optional<String> lagReason(Status status) {
     boolean hasOutbox = status.components().containsKey(OUTBOX);
-    if (hasOutbox && (!status.isUp(KAFKA) || count(status, "outbox_events") > 0)) {
+    if (hasOutbox && (!status.isUp(KAFKA) || count(status, Figure.OUTBOX_EVENTS) > 0)) {
       return Optional.of(
           "Accepted events wait in the outbox, and are counted when Kafka has them.");
     }
-    if (hasOutbox && !status.figures().containsKey("outbox_events")) {
+    if (hasOutbox && !status.figures().containsKey(Figure.OUTBOX_EVENTS)) {
       return Optional.of(
           "The worker does not report the outbox, so accepted events may wait there.");
     }
-    if (!status.isUp(JOB) || age(status, "checkpoint_age_seconds") >= MAX_CHECKPOINT_AGE_SECONDS) {
+    if (!status.isUp(JOB)
+        || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= MAX_CHECKPOINT_AGE_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
     }
-    if (count(status, "lag_records") > MAX_LAG_RECORDS) {
-      return Optional.of(status.text("lag_records") + " accepted events are not counted yet.");
+    if (count(status, Figure.LAG_RECORDS) > MAX_LAG_RECORDS) {
+      return Optional.of(status.text(Figure.LAG_RECORDS) + " accepted events are not counted yet.");
     }
     // Flink's lag leaves out records that are fetched and not yet written.
-    if (age(status, "running_seconds")
-        < Math.min(STARTUP_SECONDS, age(status, "audit_age_seconds"))) {
+    if (age(status, Figure.RUNNING_SECONDS)
+        < Math.min(STARTUP_SECONDS, age(status, Figure.AUDIT_AGE_SECONDS))) {
       return Optional.of("The job has just started, and may still be catching up.");
     }
-    if (count(status, "missing") > 0) {
+    if (count(status, Figure.MISSING) > 0) {
       return Optional.of(
-          status.text("missing")
+          status.text(Figure.MISSING)
               + " deliveries have not arrived. 'hookline reconcile' recovers them.");
     }
     return Optional.empty();
@@ -159,20 +160,20 @@ public record Completeness(String level, String title, String reason, @Nullable 
   }
 
   private static Completeness byAudit(Status status, FactProgress.Reading facts) {
-    if (age(status, "complete_age_seconds") > MAX_COMPLETE_AGE_SECONDS) {
+    if (age(status, Figure.COMPLETE_AGE_SECONDS) > MAX_COMPLETE_AGE_SECONDS) {
       return warning(
           "No recent audit",
           "The job is up to date, but the newest events are not audited."
               + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.");
     }
-    if (count(status, "audit_gap") > 0) {
+    if (count(status, Figure.AUDIT_GAP) > 0) {
       return warning(
           "Some events were never audited",
           "Kafka lost records before an audit had compared them; v_audits says when, by after_gap."
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
-    double unreadable = count(status, "rejected");
+    double unreadable = count(status, Figure.REJECTED);
     String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date. %s"
@@ -186,12 +187,12 @@ public record Completeness(String level, String title, String reason, @Nullable 
             until);
   }
 
-  private static double count(Status status, String figure) {
+  private static double count(Status status, Figure figure) {
     return status.figures().getOrDefault(figure, 0.0);
   }
 
   /** Returns an age in seconds; infinite if the figure is missing. */
-  private static double age(Status status, String figure) {
+  private static double age(Status status, Figure figure) {
     return status.figures().getOrDefault(figure, Double.POSITIVE_INFINITY);
   }
 }

@@ -40,13 +40,14 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
   }
 
   private static void readResponses(String metrics, Status status) {
-    List.of("accepted", "duplicates", "refused").forEach(name -> status.figures().put(name, 0.0));
+    List.of(Figure.ACCEPTED, Figure.DUPLICATES, Figure.REFUSED)
+        .forEach(figure -> status.set(figure, 0));
     for (Matcher count = RESPONSES.matcher(metrics); count.find(); ) {
-      String figure =
+      Figure figure =
           switch (count.group(1)) {
-            case "202" -> "accepted";
-            case "200" -> "duplicates";
-            default -> "refused";
+            case "202" -> Figure.ACCEPTED;
+            case "200" -> Figure.DUPLICATES;
+            default -> Figure.REFUSED;
           };
       status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
     }

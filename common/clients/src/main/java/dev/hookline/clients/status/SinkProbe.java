@@ -48,7 +48,7 @@ record SinkProbe(FlinkClient flink) {
             .orElse(Instant.EPOCH);
     Optional<String> block =
         retriedBlock(metrics.orElse(List.of()), checkpoint).or(() -> failedBlock(checkpoint));
-    status.figures().put("job_blocked", block.isPresent() ? 1.0 : 0.0);
+    status.set(Figure.JOB_BLOCKED, block.isPresent());
     block.ifPresent(
         description -> {
           status.jobState = "BLOCKED";
@@ -93,7 +93,7 @@ record SinkProbe(FlinkClient flink) {
       status.warnings.add("the job cannot list the skipped blocks in its rejectedBlocksDirectory");
     }
     if (!bySink.isEmpty()) {
-      status.figures().put("skipped_blocks", (double) skipped);
+      status.set(Figure.SKIPPED_BLOCKS, skipped);
     }
   }
 }

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.FactProgress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Status {
 
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
-  private final Map<String, Double> figures = new TreeMap<>();
+  private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
   final List<String> warnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
   Instant completeUntil = Instant.EPOCH;
@@ -33,23 +33,32 @@ public final class Status {
     components.put(component, health);
   }
 
+  void set(Figure figure, long count) {
+    figures.put(figure, (double) count);
+  }
+
+  void set(Figure figure, boolean isTrue) {
+    set(figure, isTrue ? 1 : 0);
+  }
+
+  void set(Figure figure, Duration duration) {
+    figures.put(figure, Math.max(0, duration.toMillis()) / 1000.0);
+  }
+
   /** Returns each component's health. A component is missing if nothing is known about it. */
   public Map<Component, Health> components() {
     return components;
   }
 
-  /**
-   * Returns figures such as {@code lag_records}. A figure is missing if its component did not
-   * report it.
-   */
-  public Map<String, Double> figures() {
+  /** Returns the figures. A figure is missing if its component did not report it. */
+  public Map<Figure, Double> figures() {
     return figures;
   }
 
   /** Formats a figure for display. */
-  public String text(String figure) {
+  public String text(Figure figure) {
     double value = figures.get(figure);
-    return figure.endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
+    return figure.label().endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
   }
 
   /**
@@ -120,7 +129,8 @@ public final class Status {
                 "hookline_pipeline_up{component=\"%s\"} %s\n"
                     .formatted(component.label(), health.isUp() ? 1 : 0)));
     figures.forEach(
-        (name, value) -> lines.append("hookline_pipeline_%s %s\n".formatted(name, value)));
+        (figure, value) ->
+            lines.append("hookline_pipeline_%s %s\n".formatted(figure.label(), value)));
     return lines.toString();
   }
 }

@@ -9,7 +9,6 @@ import dev.hookline.clients.kafka.WebhookLog;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -62,18 +61,15 @@ public record StatusReader(
     FlinkResult<FlinkClient.Job> running = client.runningJob();
     status.set(
         Component.JOB, running.value().isPresent() ? Health.UP : Health.notReady(running.reason()));
-    Map<String, Double> figures = status.figures();
+
     client
         .latestCheckpoint()
         .value()
         .map(checkpoint -> Duration.between(checkpoint.completedAt(), Instant.now()))
-        .ifPresent(age -> figures.put("checkpoint_age_seconds", seconds(age)));
-    client
-        .sourceUptime()
-        .value()
-        .ifPresent(uptime -> figures.put("running_seconds", seconds(uptime)));
+        .ifPresent(age -> status.set(Figure.CHECKPOINT_AGE_SECONDS, age));
+    client.sourceUptime().value().ifPresent(uptime -> status.set(Figure.RUNNING_SECONDS, uptime));
     if (kafka.isEmpty()) {
-      client.pendingRecords().value().ifPresent(lag -> figures.put("lag_records", (double) lag));
+      client.pendingRecords().value().ifPresent(lag -> status.set(Figure.LAG_RECORDS, lag));
     }
   }
 
@@ -87,14 +83,10 @@ public record StatusReader(
     status.components().putIfAbsent(Component.KAFKA, health);
     try (WebhookLog log = new WebhookLog(config)) {
       WebhookLog.Lag lag = log.lag();
-      status.figures().put("lag_records", (double) lag.records());
-      status.figures().put("lag_seconds", seconds(lag.age()));
+      status.set(Figure.LAG_RECORDS, lag.records());
+      status.set(Figure.LAG_SECONDS, lag.age());
     } catch (HooklineException e) {
       status.warnings.add("the lag is unknown: " + e.getMessage());
     }
-  }
-
-  private static double seconds(Duration duration) {
-    return Math.max(0, duration.toMillis()) / 1000.0;
   }
 }

@@ -49,7 +49,7 @@ public record WorkerProbe(URI worker) {
       long pending = backlog.path("pending").asLong();
       long failed = backlog.path("failed").asLong();
       if (destination.equals(Topics.WEBHOOK_EVENTS)) {
-        status.figures().put("outbox_events", (double) pending);
+        status.set(Figure.OUTBOX_EVENTS, pending);
         status.components().putIfAbsent(Component.OUTBOX, Health.UP);
       }
       if (pending + failed > 0) {

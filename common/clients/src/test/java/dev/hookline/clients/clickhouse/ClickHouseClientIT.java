@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -22,39 +20,65 @@ class ClickHouseClientIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
+  private final EmbeddedClickHouse server = SERVERS.clickHouse();
+  private final ClickHouseClient client =
+      new ClickHouseClient(
+          URI.create(server.httpUrl()), server.user(), server.password(), "default");
+
   @Test
   void boundValuesArriveUnchanged() {
-    EmbeddedClickHouse server = SERVERS.clickHouse();
-    ClickHouseClient client =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()), server.user(), server.password(), "default");
+    record Bound(String text, List<String> texts, long number, long millis) {}
+
     List<String> texts = List.of("", "\\N", "it's \\'", "a\tb\nc\rd\0", "'] OR 1 --", "请+&%{x}");
     Instant time = Instant.parse("2026-03-29T01:30:00.123Z");
     Sql select =
         Sql.of(
                 """
-                SELECT {text:String}, {texts:Array(String)}, toInt32({number:Int64}),
-                    toString(toUnixTimestamp64Milli({time:DateTime64(3, 'UTC')}))
+                SELECT {text:String} AS text, {texts:Array(String)} AS texts, {number:Int64} AS number,
+                    toUnixTimestamp64Milli({time:DateTime64(3, 'UTC')}) AS millis
                 """)
             .bind("texts", texts)
             .bind("number", -7L)
             .bind("time", time);
 
     for (String text : texts) {
-      List<JsonNode> rows = new ArrayList<>();
-      client.rows(select.bind("text", text), rows::add);
-
-      List<Object> expected = List.of(text, texts, -7, Long.toString(time.toEpochMilli()));
-      assertThat(rows).containsExactly(new ObjectMapper().<JsonNode>valueToTree(expected));
+      assertThat(client.list(select.bind("text", text), Bound.class))
+          .containsExactly(new Bound(text, texts, -7, time.toEpochMilli()));
     }
   }
 
   @Test
+  void columnsFillTheComponentsOfTheSameNameExactlyOrFail() {
+    record Pair(long repoId, boolean isOpen) {}
+    record Row(Instant at, String text, Long absent, Double nan, Map<String, Pair> pairs) {}
+    Sql select =
+        Sql.of(
+            """
+            SELECT map('a', CAST((18446744073709551614, 1), 'Tuple(repo_id UInt64, is_open UInt8)')) AS pairs,
+                0 / 0 AS nan, NULL AS absent, concat('a', unhex('FF')) AS text,
+                toDateTime64('2026-07-01 02:00:00.123', 3, 'Europe/Berlin') AS at""");
+    Instant at = Instant.parse("2026-07-01T00:00:00.123Z");
+
+    assertThat(client.list(select, Row.class))
+        .containsExactly(new Row(at, "a\uFFFD", null, null, Map.of("a", new Pair(-2, true))));
+    assertThat(client.one(Sql.of("SELECT -9007199254740993"), Long.class))
+        .isEqualTo(-9007199254740993L);
+    assertThat(client.strings(Sql.of("SELECT toString(tuple(toDateTime(0, 'UTC')))")))
+        .containsExactly("('1970-01-01 00:00:00')");
+    Map.of(
+            "1 AS repo_id", "Missing creator property 'is_open'",
+            "1 AS repo_id, 1 AS is_open, 1 AS extra", "Unrecognized field \"extra\"",
+            "NULL AS repo_id, 1 AS is_open", "Cannot map `null` into type `long`",
+            "1.5 AS repo_id, 1 AS is_open", "Cannot coerce Floating-point value (1.5)")
+        .forEach(
+            (columns, error) ->
+                assertThatThrownBy(() -> client.list(Sql.of("SELECT " + columns), Pair.class))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContainingAll("the columns [repo_id", "Pair", error));
+  }
+
+  @Test
   void aFailureAfterTheFirstMegabytesOfAStreamedResultIsAnError() {
-    EmbeddedClickHouse server = SERVERS.clickHouse();
-    ClickHouseClient client =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()), server.user(), server.password(), "default");
     String failsLate =
         "SELECT repeat('x', 1000), throwIf(number = 9000) FROM numbers(10000) SETTINGS max_block_size = 100";
 
@@ -63,7 +87,6 @@ class ClickHouseClientIT {
 
   @Test
   void theServerCancelsAQueryThatTheAnalystAbandons() {
-    EmbeddedClickHouse server = SERVERS.clickHouse();
     URI url = URI.create(server.httpUrl());
     ClickHouseClient analyst =
         new ClickHouseClient(

@@ -16,8 +16,8 @@ class ClickHouseProbeTest {
 
   private static Status statusWithFreeBytes(double free) {
     Status status = new Status();
-    status.figures().put("disk_free_bytes", free);
-    status.figures().put("disk_size_bytes", 100e9);
+    status.figures().put(Figure.DISK_FREE_BYTES, free);
+    status.figures().put(Figure.DISK_SIZE_BYTES, 100e9);
     ClickHouseProbe.warnOfFullDisk(status);
     return status;
   }

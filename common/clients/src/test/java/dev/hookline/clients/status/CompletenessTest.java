@@ -26,17 +26,17 @@ class CompletenessTest {
         .figures()
         .putAll(
             Map.of(
-                "audit_ok",
+                Figure.AUDIT_OK,
                 1.0,
-                "complete_age_seconds",
+                Figure.COMPLETE_AGE_SECONDS,
                 100.0,
-                "audit_age_seconds",
+                Figure.AUDIT_AGE_SECONDS,
                 90.0,
-                "checkpoint_age_seconds",
+                Figure.CHECKPOINT_AGE_SECONDS,
                 1.0,
-                "lag_records",
+                Figure.LAG_RECORDS,
                 0.0,
-                "outbox_events",
+                Figure.OUTBOX_EVENTS,
                 0.0));
   }
 
@@ -60,32 +60,32 @@ class CompletenessTest {
 
   @ParameterizedTest
   @CsvSource({
-    "audit_ok, 0, Audit failed",
-    "job_blocked, 1, The job is blocked",
-    "skipped_blocks, 1, Rows are missing",
-    "audit_lost, 37, Events are missing",
-    "audit_gap, 1, Some events were never audited",
-    "complete_age_seconds, , No recent audit",
-    "complete_age_seconds, 1201, No recent audit",
-    "running_seconds, 29, Data is behind",
-    "too_large, 2, All accepted events counted",
-    "outbox_events, 1, Data is behind",
-    "outbox_events, , Data is behind",
-    "missing, 1, Data is behind",
-    "lag_records, 1001, Data is behind",
-    "checkpoint_age_seconds, 60, Data is behind",
-    "checkpoint_age_seconds, , Data is behind"
+    "AUDIT_OK, 0, Audit failed",
+    "JOB_BLOCKED, 1, The job is blocked",
+    "SKIPPED_BLOCKS, 1, Rows are missing",
+    "AUDIT_LOST, 37, Events are missing",
+    "AUDIT_GAP, 1, Some events were never audited",
+    "COMPLETE_AGE_SECONDS, , No recent audit",
+    "COMPLETE_AGE_SECONDS, 1201, No recent audit",
+    "RUNNING_SECONDS, 29, Data is behind",
+    "TOO_LARGE, 2, All accepted events counted",
+    "OUTBOX_EVENTS, 1, Data is behind",
+    "OUTBOX_EVENTS, , Data is behind",
+    "MISSING, 1, Data is behind",
+    "LAG_RECORDS, 1001, Data is behind",
+    "CHECKPOINT_AGE_SECONDS, 60, Data is behind",
+    "CHECKPOINT_AGE_SECONDS, , Data is behind"
   })
-  void completeDataNeedsAPassedAuditAndAJobThatKeepsUp(String figure, Double value, String title) {
+  void completeDataNeedsAPassedAuditAndAJobThatKeepsUp(Figure figure, Double value, String title) {
     status.figures().compute(figure, (name, old) -> value);
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
   }
 
   @ParameterizedTest
-  @CsvSource({"audit_lost, 37, false", "audit_ok, 0, false", "lag_records, 1001, true"})
+  @CsvSource({"AUDIT_LOST, 37, false", "AUDIT_OK, 0, false", "LAG_RECORDS, 1001, true"})
   void dataThatIsWrongIsUnhealthyThoughEverythingIsUp(
-      String figure, double value, boolean healthy) {
+      Figure figure, double value, boolean healthy) {
     status.figures().put(figure, value);
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
@@ -96,7 +96,7 @@ class CompletenessTest {
     status.completeUntil = Instant.parse("2026-03-02T14:00:00.123Z");
     assertThat(Completeness.of(status).until()).isEqualTo("2026-03-02T14:00:00Z");
 
-    status.figures().put("audit_lost", 37.0);
+    status.figures().put(Figure.AUDIT_LOST, 37.0);
     assertThat(Completeness.of(status).until()).isNull();
     assertThat(Completeness.of(status).reason()).contains("37 events", "'hookline recover'");
   }

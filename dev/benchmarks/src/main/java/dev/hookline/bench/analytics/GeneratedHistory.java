@@ -103,10 +103,11 @@ final class GeneratedHistory {
   }
 
   private void copy(String table, String org, long copies) {
+    record Column(String name, String type) {}
     StringJoiner values = new StringJoiner(", ");
-    writer.rows(
-        COLUMNS.bind("table", table),
-        column -> values.add(valueInCopy(table, column.get(0).asText(), column.get(1).asText())));
+    for (Column column : writer.list(COLUMNS.bind("table", table), Column.class)) {
+      values.add(valueInCopy(table, column.name(), column.type()));
+    }
     String insert =
         """
         INSERT INTO %2$s

@@ -19,11 +19,11 @@ public final class StoredHistory {
 
   private static final String COMMITS =
       """
-      SELECT sha, max(on_default_branch) FROM commits
+      SELECT sha, max(on_default_branch) AS is_on_default_branch FROM commits
       WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64} GROUP BY sha""";
   private static final String TAGS =
       """
-      SELECT name, sha, toUnixTimestamp(pushed_at) FROM tags
+      SELECT name, sha, toUnixTimestamp(pushed_at) AS second FROM tags
       WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64}
       ORDER BY version DESC LIMIT 1 BY name""";
   private static final String TIP =
@@ -31,6 +31,10 @@ public final class StoredHistory {
       SELECT after_sha FROM pushes
       WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64}
       ORDER BY version DESC LIMIT 1""";
+
+  private record Commit(String sha, boolean isOnDefaultBranch) {}
+
+  private record Tag(String name, String sha, String second) {}
 
   /** Whether each commit is stored as being on the default branch. */
   private final Map<String, Boolean> commits = new HashMap<>();
@@ -51,19 +55,15 @@ public final class StoredHistory {
   public static StoredHistory read(ClickHouseClient clickHouse, String org, long repoId) {
     StoredHistory stored = new StoredHistory();
     Map<String, Object> repository = Map.of("org", org, "repo_id", repoId);
-    clickHouse.rows(
+    clickHouse.forEach(
         Sql.of(COMMITS).bindAll(repository),
-        row -> stored.commits.put(row.get(0).asText(), row.get(1).asBoolean()));
-    clickHouse.rows(
-        Sql.of(TAGS).bindAll(repository),
-        row -> {
-          List<String> commitAndSecond = List.of(row.get(1).asText(), row.get(2).asText());
-          stored
-              .tags
-              .computeIfAbsent(commitAndSecond, key -> new HashSet<>())
-              .add(row.get(0).asText());
-        });
-    clickHouse.rows(Sql.of(TIP).bindAll(repository), row -> stored.tip = row.get(0).asText());
+        Commit.class,
+        commit -> stored.commits.put(commit.sha(), commit.isOnDefaultBranch()));
+    for (Tag tag : clickHouse.list(Sql.of(TAGS).bindAll(repository), Tag.class)) {
+      List<String> commitAndSecond = List.of(tag.sha(), tag.second());
+      stored.tags.computeIfAbsent(commitAndSecond, key -> new HashSet<>()).add(tag.name());
+    }
+    clickHouse.forEach(Sql.of(TIP).bindAll(repository), String.class, sha -> stored.tip = sha);
     return stored;
   }
 

@@ -1,6 +1,5 @@
 package dev.hookline.importer.gitea;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.InsertWatcher;
@@ -25,12 +24,12 @@ final class RecentPushes {
 
   private static final String NEW_PUSHES =
       """
-      SELECT repo_id, event_id, ref, on_default_branch, toUnixTimestamp64Milli(pushed_at), before_sha, after_sha, commit_count
+      SELECT repo_id, event_id, ref AS branch, on_default_branch, pushed_at, before_sha, after_sha, commit_count
       FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
           AND NOT is_tag AND NOT deleted""";
   private static final String NEW_COMMITS =
       """
-      SELECT event_id, position, sha, toUnixTimestamp64Milli(authored_at), toUnixTimestamp64Milli(pushed_at)
+      SELECT event_id, position, sha, authored_at, pushed_at
       FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
           AND NOT startsWith(event_id, {prefix:String})""";
   private static final String FETCHED =
@@ -41,7 +40,8 @@ final class RecentPushes {
 
   private record CommitKey(String eventId, long position) {}
 
-  private record ListedCommit(String sha, Instant authoredAt, Instant pushedAt) {}
+  private record ListedCommit(
+      String eventId, long position, String sha, Instant authoredAt, Instant pushedAt) {}
 
   private final ClickHouseClient clickHouse;
   private final Map<String, String> parameters;
@@ -62,8 +62,9 @@ final class RecentPushes {
 
   /** Reads the new rows. Returns the incomplete pushes without fetched commits, newest first. */
   List<GiteaPush> pollIncomplete() {
-    pushInserts.poll(NEW_PUSHES, parameters, this::clearPushes, this::addPush);
-    commitInserts.poll(NEW_COMMITS, parameters, commits::clear, this::addCommit);
+    pushInserts.poll(NEW_PUSHES, parameters, this::clearPushes, GiteaPush.class, this::addPush);
+    commitInserts.poll(
+        NEW_COMMITS, parameters, commits::clear, ListedCommit.class, this::addCommit);
     Instant oldest = Instant.now().minus(WINDOW);
     pushesByEventId.values().removeIf(push -> push.pushedAt().isBefore(oldest));
     commits.values().removeIf(commit -> commit.pushedAt().isBefore(oldest));
@@ -125,26 +126,11 @@ final class RecentPushes {
     fetched.clear();
   }
 
-  private void addPush(JsonNode row) {
-    GiteaPush push =
-        new GiteaPush(
-            row.get(0).asLong(),
-            row.get(1).asText(),
-            row.get(2).asText(),
-            row.get(3).asBoolean(),
-            Instant.ofEpochMilli(row.get(4).asLong()),
-            row.get(5).asText(),
-            row.get(6).asText(),
-            row.get(7).asLong());
+  private void addPush(GiteaPush push) {
     pushesByEventId.put(push.eventId(), push);
   }
 
-  private void addCommit(JsonNode row) {
-    commits.put(
-        new CommitKey(row.get(0).asText(), row.get(1).asLong()),
-        new ListedCommit(
-            row.get(2).asText(),
-            Instant.ofEpochMilli(row.get(3).asLong()),
-            Instant.ofEpochMilli(row.get(4).asLong())));
+  private void addCommit(ListedCommit commit) {
+    commits.put(new CommitKey(commit.eventId(), commit.position()), commit);
   }
 }

@@ -5,7 +5,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.github.GitHubCommitParents;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -54,7 +53,7 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
           JOIN deployments AS d USING (repo_id, deployed_sha)
           WHERE d.source = 'github'
       )
-      SELECT repo_id, any(repo_name), deployed_sha, toUnixTimestamp(min(since)) FROM guesses
+      SELECT repo_id, any(repo_name) AS repo_name, deployed_sha AS sha, toDateTime(min(since)) AS since FROM guesses
       WHERE repo_id NOT IN {paused:Array(UInt64)}
           AND concat({prefix:String}, toString(repo_id), ':', deployed_sha) NOT IN (
               SELECT replaceRegexpOne(event_id, ':[^:]*$', '') FROM normalized_events
@@ -77,21 +76,13 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
   /** Returns the newest 1,000 deployments whose ancestors no stored event has, newest first. */
   static List<GuessedDeployment> notFetched(
       ClickHouseClient clickHouse, String org, Collection<Long> pausedRepoIds) {
-    List<GuessedDeployment> deployments = new ArrayList<>();
-    clickHouse.rows(
+    return clickHouse.list(
         Sql.of(NOT_FETCHED)
             .bind("org", org)
             .bind("paused", List.copyOf(pausedRepoIds))
             .bind("prefix", EVENT_ID_PREFIX)
             .bind("type", GitHubCommitParents.EVENT_TYPE),
-        row ->
-            deployments.add(
-                new GuessedDeployment(
-                    row.get(0).asLong(),
-                    row.get(1).asText(),
-                    row.get(2).asText(),
-                    Instant.ofEpochSecond(row.get(3).asLong()))));
-    return deployments;
+        GuessedDeployment.class);
   }
 
   /** Returns what identifies the commit. */

@@ -1,6 +1,5 @@
 package dev.hookline.importer.reconcile;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.importer.EventKeys;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out which of GitLab's deliveries are stored. The job cannot deduplicate a recovered event
@@ -37,9 +37,11 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
 
   private static final String SIMILAR_PAYLOADS =
       """
-      SELECT payload, import_keys[1] FROM normalized_events
+      SELECT payload, import_keys[1] AS first_key FROM normalized_events
       WHERE org = {org:String} AND source = 'gitlab' AND event_type = {type:String} AND repo_id = {project:UInt64}
           AND received_at BETWEEN {since:DateTime64(3, 'UTC')} AND {until:DateTime64(3, 'UTC')}""";
+
+  private record Stored(@Nullable String payload, long firstKey) {}
 
   /**
    * Returns the deliveries that have no row. The batch is not empty, and starts with the oldest.
@@ -69,19 +71,20 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
    */
   private boolean arrivedByOtherHook(GitLabDelivery delivery) {
     List<EventKey> keys = KEYS.of(delivery.eventType(), delivery.body().toString());
-    Predicate<JsonNode> isSameEvent =
+    Predicate<Stored> isSameEvent =
         row ->
-            row.get(0).isNull()
-                ? !keys.isEmpty() && keys.get(0).number() == row.get(1).asLong()
-                : delivery.matches(row.get(0).asText());
+            row.payload() == null
+                ? !keys.isEmpty() && keys.get(0).number() == row.firstKey()
+                : delivery.matches(row.payload());
     AtomicBoolean found = new AtomicBoolean();
-    clickHouse.rows(
+    clickHouse.forEach(
         Sql.of(SIMILAR_PAYLOADS)
             .bind("org", org)
             .bind("type", delivery.eventType())
             .bind("project", delivery.projectId())
             .bind("since", delivery.deliveredAt().minus(TOLERANCE))
             .bind("until", delivery.deliveredAt().plus(TOLERANCE)),
+        Stored.class,
         row -> found.compareAndSet(false, isSameEvent.test(row)));
     return found.get();
   }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 
 /** A row of {@code v_completeness}, which documents the columns. */
@@ -21,24 +20,11 @@ public record HookCompleteness(
 
   /** Reads all hooks that were ever reconciled. */
   public static List<HookCompleteness> read(ClickHouseClient clickHouse) {
-    List<HookCompleteness> hooks = new ArrayList<>();
-    clickHouse.rows(
-        Sql.of(
-            """
-        SELECT org, source, hook, toUInt32(complete_from), toUInt32(complete_until), missing, redelivered, expired
-        FROM v_completeness ORDER BY org, source, hook"""),
-        row ->
-            hooks.add(
-                new HookCompleteness(
-                    row.get(0).asText(),
-                    row.get(1).asText(),
-                    row.get(2).asText(),
-                    Instant.ofEpochSecond(row.get(3).asLong()),
-                    Instant.ofEpochSecond(row.get(4).asLong()),
-                    row.get(5).asLong(),
-                    row.get(6).asLong(),
-                    row.get(7).asLong())));
-    return hooks;
+    String sql =
+        """
+        SELECT org, source, hook, complete_from AS `from`, complete_until AS until, missing, redelivered, expired
+        FROM v_completeness ORDER BY org, source, hook""";
+    return clickHouse.list(Sql.of(sql), HookCompleteness.class);
   }
 
   /** Formats the row as one line of text. */

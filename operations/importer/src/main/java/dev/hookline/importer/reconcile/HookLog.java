@@ -3,12 +3,10 @@ package dev.hookline.importer.reconcile;
 import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -49,15 +47,11 @@ record HookLog(ClickHouseClient writer, String org, String source, String hook) 
   }
 
   private Optional<Check> lastCheck() {
-    List<Check> checks = new ArrayList<>();
-    writer.rows(
-        ofHook(
-            """
-            SELECT toUInt32(complete_from), toUInt32(checked_until), toUInt32(complete_until) FROM v_completeness
-            WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String}"""),
-        row ->
-            checks.add(new Check(instant(row.get(0)), instant(row.get(1)), instant(row.get(2)))));
-    return checks.stream().findFirst();
+    String sql =
+        """
+        SELECT complete_from AS `from`, checked_until AS until, complete_until FROM v_completeness
+        WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String}""";
+    return writer.list(ofHook(sql), Check.class).stream().findFirst();
   }
 
   /** Passes an id once for each stored copy. Without FINAL, the index skips all older rows. */
@@ -66,7 +60,7 @@ record HookLog(ClickHouseClient writer, String org, String source, String hook) 
         """
         SELECT event_id FROM normalized_events
         WHERE org = {org:String} AND source = {source:String} AND received_at >= {since:DateTime64(3, 'UTC')}""";
-    writer.rows(ofHook(received).bind("since", since), row -> eventIds.accept(row.get(0).asText()));
+    writer.forEach(ofHook(received).bind("since", since), String.class, eventIds);
   }
 
   /** Returns the ids of the missed deliveries that have not arrived, oldest first. */
@@ -128,9 +122,5 @@ record HookLog(ClickHouseClient writer, String org, String source, String hook) 
 
   private Sql ofHook(String sql) {
     return Sql.of(sql).bind("org", org).bind("source", source).bind("hook", hook);
-  }
-
-  private static Instant instant(JsonNode seconds) {
-    return Instant.ofEpochSecond(seconds.asLong());
   }
 }

@@ -233,7 +233,6 @@ public final class Backups {
   }
 
   private Instant now() {
-    String millis = writer.text("SELECT toUnixTimestamp64Milli(now64(3))", "TSV");
-    return Instant.ofEpochMilli(Long.parseLong(millis.strip()));
+    return writer.one(Sql.of("SELECT now64(3)"), Instant.class);
   }
 }

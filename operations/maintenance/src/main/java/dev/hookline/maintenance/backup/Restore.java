@@ -190,7 +190,7 @@ final class Restore {
   }
 
   private long count(String table) {
-    return Long.parseLong(execute("SELECT count() FROM " + quote(table)).get(0));
+    return writer.one(Sql.of("SELECT count() FROM " + quote(table)), Long.class);
   }
 
   private List<String> execute(String sql) {

@@ -54,6 +54,8 @@ final class OrdinaryWords {
 
   private static final int MIN_NAME_CHARS = 3;
 
+  private record Use(String text, boolean isTitle) {}
+
   private final ClickHouseClient clickHouse;
   private final PayloadSearch payloads;
   private final Set<String> person;
@@ -74,7 +76,7 @@ final class OrdinaryWords {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    clickHouse.rows(VOCABULARY, row -> words.add(Term.normalize(row.get(0).asText())));
+    clickHouse.forEach(Sql.of(VOCABULARY), String.class, word -> words.add(Term.normalize(word)));
   }
 
   /** Returns whether a normalized login can also mean something other than the person. */
@@ -91,12 +93,13 @@ final class OrdinaryWords {
     Scrubber everywhere = Scrubber.forPreview(List.of(new Term(login, false, "")));
     boolean titlesMeanThePerson = isDerivedFromName(login);
     List<String> uses = new ArrayList<>();
-    clickHouse.rows(
+    clickHouse.forEach(
         Sql.of(USES_BY_OTHERS).bind("login", login).bind("person", person),
-        row -> {
-          String text = Term.lower(row.get(0).asText());
+        Use.class,
+        use -> {
+          String text = Term.lower(use.text());
           if (uses.isEmpty()
-              && !(row.get(1).asBoolean() && titlesMeanThePerson)
+              && !(use.isTitle() && titlesMeanThePerson)
               && !asWord
                   .scrub(text, FieldRole.TEXT)
                   .equals(everywhere.scrub(text, FieldRole.TEXT))) {

@@ -66,9 +66,10 @@ final class PartitionSweep {
             .map(column -> "ifNull(toString(%s), '')".formatted(column.quoted()))
             .collect(Collectors.joining(", "));
     if (!values.isEmpty()) {
-      writer.rows(
+      writer.forEach(
           select("DISTINCT toValidUTF8(arrayJoin([%s]))".formatted(values), page),
-          row -> remainders.search(row.get(0).asText()));
+          String.class,
+          remainders::search);
     }
   }
 
@@ -125,16 +126,12 @@ final class PartitionSweep {
     }
     String sql =
         """
-        SELECT min(block) AS first, max(block) FROM (
+        SELECT min(block) AS first_block, max(block) AS last_block FROM (
             SELECT block, sum(n) OVER (ORDER BY block) AS total
             FROM (SELECT _block_number AS block, count() AS n FROM %s WHERE %s GROUP BY block))
-        GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first"""
+        GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first_block"""
             .formatted(rows.table().quoted(), rows.condition());
-    List<Page> pages = new ArrayList<>();
-    writer.rows(
-        rows.bind(sql).bind("page_rows", MAX_PAGE_ROWS),
-        row -> pages.add(new Page(row.get(0).asLong(), row.get(1).asLong())));
-    return pages;
+    return writer.list(rows.bind(sql).bind("page_rows", MAX_PAGE_ROWS), Page.class);
   }
 
   /** Visits each string of a page, and returns the number of rows that have an erased string. */

@@ -30,12 +30,13 @@ record PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
     for (PartitionHead month :
         PartitionHead.all(clickHouse).getOrDefault("normalized_events", List.of())) {
       progress.accept("reading the payloads of " + month.id());
-      clickHouse.rows(
+      clickHouse.forEach(
           Sql.of(PAYLOADS)
               .bind("partition", month.id())
               .bind("read_all", readAll)
               .bind("strings", needles),
-          row -> reader.accept(row.get(0).asText()));
+          String.class,
+          reader);
     }
   }
 }

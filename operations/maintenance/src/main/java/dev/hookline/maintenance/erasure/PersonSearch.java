@@ -3,6 +3,7 @@ package dev.hookline.maintenance.erasure;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -49,13 +50,16 @@ public final class PersonSearch {
   /** Selects each account with all logins that it has had. */
   private static final String ACCOUNTS =
       """
-      SELECT source, id, groupUniqArray(login), arrayStringConcat(arraySort(groupUniqArray(org)), ', ')
+      SELECT source, id, groupUniqArray(login) AS logins,
+          arrayStringConcat(arraySort(groupUniqArray(org)), ', ') AS organisations
       FROM (
           SELECT org, source, account_id AS id, login FROM accounts
           UNION ALL SELECT DISTINCT org, source, actor_id, actor_login FROM normalized_events
           UNION ALL SELECT DISTINCT org, source, person_id, person_login FROM normalized_events
           UNION ALL SELECT DISTINCT org, source, author_id, author_login FROM pull_requests)
       WHERE id <> '' GROUP BY source, id ORDER BY source, id""";
+
+  private record AccountRow(String source, String id, List<String> logins, String organisations) {}
 
   private record KnownAccount(String id, List<String> logins, String organisations) {}
 
@@ -95,7 +99,7 @@ public final class PersonSearch {
       }
       add(text, true, "given");
     }
-    clickHouse.rows(ACCOUNTS, row -> accounts.add(parseAccount(row)));
+    clickHouse.forEach(Sql.of(ACCOUNTS), AccountRow.class, row -> accounts.add(normalize(row)));
     if (request.findOtherStrings()) {
       findOtherStrings();
     }
@@ -126,10 +130,9 @@ public final class PersonSearch {
   }
 
   private void findOtherStrings() {
-    List<JsonNode> catalogs = new ArrayList<>();
-    clickHouse.rows(
-        "SELECT document FROM catalogs",
-        row -> catalogs.add(JsonStrings.parse(row.get(0).asText())));
+    Sql documents = Sql.of("SELECT document FROM catalogs");
+    List<JsonNode> catalogs =
+        clickHouse.strings(documents).stream().map(JsonStrings::parse).toList();
     Set<String> searched = new HashSet<>();
     for (int round = 0; round < MAX_ROUNDS && !searched.containsAll(identifying); round++) {
       accounts.forEach(this::followAccount);
@@ -142,15 +145,13 @@ public final class PersonSearch {
     }
   }
 
-  private static KnownAccount parseAccount(JsonNode row) {
-    String source = row.get(0).asText();
-    String id = row.get(1).asText();
-    List<String> logins = new ArrayList<>();
-    row.get(2).forEach(login -> logins.add(Term.normalize(login.asText())));
-    if (source.equals("jira") && !PersonFields.isOpaqueJiraId(id)) {
-      logins.add(Term.normalize(id));
+  private static KnownAccount normalize(AccountRow row) {
+    List<String> logins = new ArrayList<>(row.logins());
+    if (row.source().equals("jira") && !PersonFields.isOpaqueJiraId(row.id())) {
+      logins.add(row.id());
     }
-    return new KnownAccount(Term.lower(source + ":" + id), logins, row.get(3).asText());
+    logins.replaceAll(Term::normalize);
+    return new KnownAccount(Term.lower(row.source() + ":" + row.id()), logins, row.organisations());
   }
 
   private void followAccount(KnownAccount account) {

@@ -29,10 +29,13 @@ final class SweepProgress {
 
   /** Reads the progress of earlier sweeps. */
   void load() {
-    writer.rows(
-        Sql.of("SELECT partition, block FROM erasure_sweeps FINAL WHERE erasures = {hash:String}")
-            .bind("hash", erasuresHash),
-        row -> lastBlocks.put(row.get(0).asText(), row.get(1).asLong()));
+    record Row(String partition, long block) {}
+    Sql sql =
+        Sql.of("SELECT partition, block FROM erasure_sweeps FINAL WHERE erasures = {hash:String}");
+    writer.forEach(
+        sql.bind("hash", erasuresHash),
+        Row.class,
+        row -> lastBlocks.put(row.partition(), row.block()));
   }
 
   /** Returns the first block that needs a sweep. It is after the head if no block does. */

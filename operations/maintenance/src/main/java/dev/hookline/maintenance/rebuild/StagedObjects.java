@@ -99,8 +99,8 @@ final class StagedObjects {
 
   /** Counts the rows that readers see and that {@link #deleteOutdated} would delete. */
   long countOutdated(ObjectTable table) {
-    return Long.parseLong(
-        run("SELECT count() FROM %s FINAL WHERE %s".formatted(table.name(), isOutdated(table))));
+    String count = "SELECT count() FROM %s FINAL WHERE %s";
+    return writer.one(Sql.of(count.formatted(table.name(), isOutdated(table))), Long.class);
   }
 
   /** Inserts the successors of outdated rows, so that readers see them after the deletion. */

@@ -6,8 +6,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.ObjectTable;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
 final class EventTables {
@@ -45,11 +44,11 @@ final class EventTables {
 
   /** Merges the partitions that hold an event twice, and returns how many rows that removed. */
   long removeDuplicates() {
-    Map<String, Long> duplicates = new HashMap<>();
-    writer.rows(DUPLICATES, row -> duplicates.put(row.get(0).asText(), row.get(1).asLong()));
+    record Partition(String id, long duplicates) {}
+    List<Partition> partitions = writer.list(Sql.of(DUPLICATES), Partition.class);
     Sql merge = Sql.of("OPTIMIZE TABLE normalized_events PARTITION ID {partition:String} FINAL");
-    duplicates.keySet().forEach(partition -> writer.execute(merge.bind("partition", partition)));
-    return duplicates.values().stream().mapToLong(Long::longValue).sum();
+    partitions.forEach(partition -> writer.execute(merge.bind("partition", partition.id())));
+    return partitions.stream().mapToLong(Partition::duplicates).sum();
   }
 
   /**

@@ -24,7 +24,7 @@ public record MissingSpan(Instant from, Instant until) {
   /** Selects the last row of each partition whose record has left Kafka. No time counts as 1970. */
   private static final String LAST_STORED =
       """
-      SELECT topic_id, kafka_partition, max(kafka_offset), toUnixTimestamp64Milli(max(received_at))
+      SELECT topic_id, kafka_partition, max(kafka_offset) AS last_offset, max(received_at) AS last_time
       FROM (
           SELECT topic_id, kafka_partition, kafka_offset, received_at FROM normalized_events
           UNION ALL
@@ -33,7 +33,8 @@ public record MissingSpan(Instant from, Instant until) {
       GROUP BY topic_id, kafka_partition
       ORDER BY max(max(received_at)) OVER (PARTITION BY topic_id), topic_id""";
 
-  private record LastRecord(long offset, Instant receivedAt) {}
+  private record LastRecord(
+      String topicId, int kafkaPartition, long lastOffset, Instant lastTime) {}
 
   /**
    * Compares the stored rows with the start of the topic.
@@ -47,35 +48,31 @@ public record MissingSpan(Instant from, Instant until) {
       Instant now) {
     Map<Integer, LastRecord> lastOfThisTopic = new HashMap<>();
     Map<String, Instant> earlierTopics = new HashMap<>();
-    String[] newestEarlierTopic = {""};
-    clickHouse.rows(
-        Sql.of(LAST_STORED.formatted(topic.containsSql(), topic.beyondSql()))
-            .bindAll(topic.parameters()),
-        row -> {
-          String id = row.get(0).asText();
-          LastRecord last =
-              new LastRecord(row.get(2).asLong(), Instant.ofEpochMilli(row.get(3).asLong()));
-          if (topic.isTopic(id)) {
-            lastOfThisTopic.put(row.get(1).asInt(), last);
-          } else {
-            // Any partition may have been the one that the job had not read to its end.
-            earlierTopics.merge(id, last.receivedAt(), MissingSpan::min);
-            newestEarlierTopic[0] = id;
-          }
-        });
+    String newestEarlierTopic = "";
+    Sql lastStored = Sql.of(LAST_STORED.formatted(topic.containsSql(), topic.beyondSql()));
+    for (LastRecord last :
+        clickHouse.list(lastStored.bindAll(topic.parameters()), LastRecord.class)) {
+      if (topic.isTopic(last.topicId())) {
+        lastOfThisTopic.put(last.kafkaPartition(), last);
+      } else {
+        // Any partition may have been the one that the job had not read to its end.
+        earlierTopics.merge(last.topicId(), last.lastTime(), MissingSpan::min);
+        newestEarlierTopic = last.topicId();
+      }
+    }
     // A replaced topic no longer counts once records of the new topic have expired too.
     Optional<Instant> replacedAt =
-        Optional.ofNullable(earlierTopics.get(newestEarlierTopic[0]))
+        Optional.ofNullable(earlierTopics.get(newestEarlierTopic))
             .filter(time -> lastOfThisTopic.isEmpty());
     Instant firstOfAll = firstRecords.values().stream().reduce(now, MissingSpan::min);
     Optional<MissingSpan> span = replacedAt.map(from -> new MissingSpan(from, firstOfAll));
     for (Map.Entry<Integer, OffsetRanges.Range> partition : topic.ranges().entrySet()) {
-      LastRecord last =
-          lastOfThisTopic.getOrDefault(
-              partition.getKey(), new LastRecord(-1, replacedAt.orElse(Instant.EPOCH)));
-      if (last.offset() + 1 < partition.getValue().from()) {
+      LastRecord none =
+          new LastRecord("", partition.getKey(), -1, replacedAt.orElse(Instant.EPOCH));
+      LastRecord last = lastOfThisTopic.getOrDefault(partition.getKey(), none);
+      if (last.lastOffset() + 1 < partition.getValue().from()) {
         MissingSpan gap =
-            new MissingSpan(last.receivedAt(), firstRecords.getOrDefault(partition.getKey(), now));
+            new MissingSpan(last.lastTime(), firstRecords.getOrDefault(partition.getKey(), now));
         span = Optional.of(span.map(gap::union).orElse(gap));
       }
     }

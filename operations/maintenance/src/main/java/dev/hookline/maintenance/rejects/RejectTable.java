@@ -45,7 +45,7 @@ public final class RejectTable {
 
   private static final String COUNTED_HASHES =
       """
-      SELECT concat(org, ':', source, ':', event_id), content_hash FROM v_events
+      SELECT concat(org, ':', source, ':', event_id) AS identity, content_hash FROM v_events
       WHERE (org, source, event_id) IN (
           SELECT org, source, event_id FROM v_rejected_events
           WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
@@ -96,9 +96,12 @@ public final class RejectTable {
 
   /** Returns the content hash by identity, for the selected rejects whose identity has a row. */
   Map<String, String> countedHashes(RejectFilter filter) {
+    record Row(String identity, String contentHash) {}
     Map<String, String> hashes = new HashMap<>();
-    clickHouse.rows(
-        filter.bindTo(COUNTED_HASHES), row -> hashes.put(row.get(0).asText(), row.get(1).asText()));
+    clickHouse.forEach(
+        filter.bindTo(COUNTED_HASHES),
+        Row.class,
+        row -> hashes.put(row.identity(), row.contentHash()));
     return hashes;
   }
 
@@ -118,15 +121,14 @@ public final class RejectTable {
 
   /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
   Optional<String> payload(RejectRow reject) {
-    List<String> found = new ArrayList<>();
+
     Sql sql =
         Sql.of(PAYLOAD)
             .bind("topic", Topics.WEBHOOK_EVENTS)
             .bind("topic_id", reject.topicId())
             .bind("partition", reject.kafkaPartition())
             .bind("offset", reject.kafkaOffset());
-    clickHouse.forEachRow(sql, row -> found.add(row.path("payload").asText()));
-    return found.stream().findFirst();
+    return clickHouse.strings(sql).stream().findFirst();
   }
 
   /** Drops the selected rejects that were not replayed, and returns them. */

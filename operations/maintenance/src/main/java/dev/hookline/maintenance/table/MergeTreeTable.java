@@ -1,7 +1,7 @@
 package dev.hookline.maintenance.table;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,35 +37,23 @@ public record MergeTreeTable(
 
   private static final String TABLES =
       """
-      SELECT name, toString(uuid), engine_full, sorting_key, columns, notEmpty(dependencies_table)
+      SELECT name, uuid, engine_full AS engine, sorting_key, columns, notEmpty(dependencies_table) AS feeds_views
       FROM system.tables AS t
       JOIN (
-          SELECT table, groupArray((name, type, is_in_sorting_key OR is_in_partition_key)) AS columns
+          SELECT table, groupArray(CAST((name, type, is_in_sorting_key OR is_in_partition_key),
+              'Tuple(name String, type String, is_key Bool)')) AS columns
           FROM system.columns
           WHERE database = currentDatabase() AND default_kind IN ('', 'DEFAULT') GROUP BY table
       ) AS c ON c.table = t.name
-      WHERE database = currentDatabase() AND endsWith(engine, 'MergeTree')
+      WHERE database = currentDatabase() AND endsWith(t.engine, 'MergeTree')
       ORDER BY name""";
 
   /** Reads the tables of the client's database. The map is sorted by name. */
   public static Map<String, MergeTreeTable> all(ClickHouseClient clickHouse) {
     Map<String, MergeTreeTable> tables = new LinkedHashMap<>();
-    clickHouse.rows(TABLES, row -> tables.put(row.get(0).asText(), parse(row)));
+    clickHouse.forEach(
+        Sql.of(TABLES), MergeTreeTable.class, table -> tables.put(table.name(), table));
     return tables;
-  }
-
-  private static MergeTreeTable parse(JsonNode row) {
-    return new MergeTreeTable(
-        row.get(0).asText(),
-        row.get(1).asText(),
-        row.get(2).asText(),
-        row.get(3).asText(),
-        row.get(4).valueStream().map(MergeTreeTable::parseColumn).toList(),
-        row.get(5).asBoolean());
-  }
-
-  private static Column parseColumn(JsonNode column) {
-    return new Column(column.get(0).asText(), column.get(1).asText(), column.get(2).asBoolean());
   }
 
   /** Returns a name as an SQL identifier. */

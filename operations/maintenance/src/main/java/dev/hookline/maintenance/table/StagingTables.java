@@ -38,7 +38,7 @@ public record StagingTables(ClickHouseClient writer, String prefix) {
         Sql.of(
                 "SELECT name FROM system.tables WHERE database = currentDatabase() AND match(name, {pattern:String})")
             .bind("pattern", "^" + pattern);
-    return writer.text(sql, "TSV").lines().toList();
+    return writer.strings(sql);
   }
 
   /** Drops the tables of all runs of a command, whether a run was killed or is still active. */

@@ -1,0 +1,65 @@
+package dev.hookline.clients.clickhouse;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import java.io.IOException;
+import java.time.Instant;
+
+/** Converts a row in the format JSONEachRow, as {@link ClickHouseClient#list} describes. */
+final class RowMapper {
+
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+          .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .registerModule(new SimpleModule().addDeserializer(Instant.class, new IsoTime()));
+
+  private RowMapper() {}
+
+  static <T> T map(JsonNode row, Class<T> type) {
+    boolean isSingleValue = !type.isRecord() && row.size() == 1;
+    JsonNode value = isSingleValue ? row.elements().next() : row;
+    try {
+      return JSON.readValue(new UnsignedLongs(value.traverse(JSON)), type);
+    } catch (IOException e) {
+      throw new IllegalStateException(
+          "the columns %s do not match %s: %s"
+              .formatted(
+                  row.propertyStream().map(column -> column.getKey()).toList(),
+                  type.getName(),
+                  e.getMessage()),
+          e);
+    }
+  }
+
+  private static final class IsoTime extends JsonDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser parser, DeserializationContext context)
+        throws IOException {
+      return Instant.parse(parser.getText());
+    }
+  }
+
+  /** Jackson alone rejects a UInt64 above {@link Long#MAX_VALUE}. */
+  private static final class UnsignedLongs extends JsonParserDelegate {
+    UnsignedLongs(JsonParser parser) {
+      super(parser);
+    }
+
+    @Override
+    public long getLongValue() throws IOException {
+      return getNumberType() == NumberType.BIG_INTEGER
+          ? Long.parseUnsignedLong(getText())
+          : super.getLongValue();
+    }
+  }
+}
