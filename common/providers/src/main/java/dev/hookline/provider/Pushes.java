@@ -69,17 +69,17 @@ public final class Pushes {
         new Push(
             event.earliest(details.pushedAt()),
             event.repoId(),
-            ref.substring((isTag ? TAGS : BRANCHES).length()),
+            /* ref= */ ref.substring((isTag ? TAGS : BRANCHES).length()),
             isTag,
-            ref.equals(BRANCHES + details.defaultBranch()),
+            /* onDefaultBranch= */ ref.equals(BRANCHES + details.defaultBranch()),
             details.pushedAt(),
-            isZero(beforeSha) ? "" : beforeSha,
-            isZero(afterSha) ? "" : afterSha,
+            /* beforeSha= */ isZero(beforeSha) ? "" : beforeSha,
+            /* afterSha= */ isZero(afterSha) ? "" : afterSha,
             fields.isTrue("created") || isZero(beforeSha),
             fields.isTrue("deleted") || isZero(afterSha),
             fields.isTrue("forced"),
             pusher.id(),
-            pusher.kind() == ActorKind.BOT,
+            /* pusherIsBot= */ pusher.kind() == ActorKind.BOT,
             Math.max(details.commitCount(), fields.count(COMMITS)));
     List<ModelObject> objects = new ArrayList<>(List.of(push));
     if (!isTag) {
@@ -138,15 +138,17 @@ public final class Pushes {
     return new Commit(
         push.origin(),
         push.repoId(),
-        fields.string("id"),
+        /* sha= */ fields.string("id"),
         position,
-        push.ref(),
+        /* branch= */ push.ref(),
         push.onDefaultBranch(),
         push.pushedAt(),
-        fields.kind("distinct") != JsonValue.Kind.FALSE,
-        fields.time("timestamp").orElse(push.pushedAt()),
+        /* isNew= */ fields.kind("distinct") != JsonValue.Kind.FALSE,
+        /* authoredAt= */ fields.time("timestamp").orElse(push.pushedAt()),
         author.login(),
-        author.login().isEmpty() ? push.pusherIsBot() : author.kind() == ActorKind.BOT,
+        /* authorIsBot= */ author.login().isEmpty()
+            ? push.pusherIsBot()
+            : author.kind() == ActorKind.BOT,
         Mentions.subject(message),
         paths.toList(),
         fields.strings("parents").stream().filter(sha -> !sha.isEmpty() && !isZero(sha)).toList(),

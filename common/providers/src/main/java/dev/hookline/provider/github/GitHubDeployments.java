@@ -57,14 +57,16 @@ final class GitHubDeployments {
                 && deployment.isTrue("transient_environment"),
             deployment.string("sha"),
             deployment.text("ref"),
-            Mentions.findHashes(deployment.textOrJson("payload")),
-            createdAt.get(),
+            /* payloadHashes= */ Mentions.findHashes(deployment.textOrJson("payload")),
+            /* deploymentCreatedAt= */ createdAt.get(),
             orElse(
                 orElse(status.text("log_url"), status.text("target_url")),
                 event.fields().string("repository.html_url") + "/deployments"),
-            isForPullRequest ? run.time("created_at").orElse(createdAt.get()) : null,
+            /* pullRequestRunAt= */ isForPullRequest
+                ? run.time("created_at").orElse(createdAt.get())
+                : null,
             event.fields().text("workflow.name"),
-            event.fields().text("check_run.name")));
+            /* job= */ event.fields().text("check_run.name")));
   }
 
   private static String orElse(String text, String fallback) {

@@ -77,10 +77,10 @@ final class GitHubReviews {
             submittedAt.get(),
             /* precedesClose= */ false,
             reviewer.id(),
-            reviewer.kind() == ActorKind.BOT,
-            reviewer.id().equals(pullRequest.id("user.id")),
+            /* reviewerIsBot= */ reviewer.kind() == ActorKind.BOT,
+            /* isByAuthor= */ reviewer.id().equals(pullRequest.id("user.id")),
             isByOutsider,
-            isReview ? fields.string("state").toLowerCase(Locale.ROOT) : "commented",
+            /* state= */ isReview ? fields.string("state").toLowerCase(Locale.ROOT) : "commented",
             event.action().equals("deleted")));
   }
 }

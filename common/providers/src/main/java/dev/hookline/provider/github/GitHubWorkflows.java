@@ -58,10 +58,10 @@ final class GitHubWorkflows {
         new WorkflowRun(
             event.latest(updatedAt.get(), rank(run)),
             event.repoId(),
-            id,
+            /* runId= */ id,
             attempt(run),
-            workflow.isEmpty() ? run.text("name") : workflow,
-            run.text("name"),
+            /* workflow= */ workflow.isEmpty() ? run.text("name") : workflow,
+            /* runName= */ run.text("name"),
             run.string("event"),
             run.text("head_branch"),
             run.string("head_sha"),
@@ -98,8 +98,8 @@ final class GitHubWorkflows {
             job.string("status"),
             job.string("conclusion"),
             createdAt.get(),
-            hadRunner(job) ? job.time("started_at").orElse(null) : null,
-            rank == COMPLETED ? job.time("completed_at").orElse(null) : null,
+            /* startedAt= */ hadRunner(job) ? job.time("started_at").orElse(null) : null,
+            /* completedAt= */ rank == COMPLETED ? job.time("completed_at").orElse(null) : null,
             /* queuedSeconds= */ null);
     if (!job.string("status").equals(WAITING)) {
       return List.of(newestState);

@@ -49,19 +49,21 @@ final class GitLabDeployments {
             event.earliest(at.get()),
             event.repoId(),
             fields.id("deployment_id"),
-            status + 1L,
+            /* id= */ status + 1L,
             STATES.get(status),
             at.get(),
             fields.text("environment"),
-            tier.equals("production"),
+            /* isMarkedProduction= */ tier.equals("production"),
             isMarkedNonProduction(tier, fields.text("environment")),
             // Only the URL has the whole hash.
-            commitUrl.substring(commitUrl.lastIndexOf('/') + 1),
+            /* sha= */ commitUrl.substring(commitUrl.lastIndexOf('/') + 1),
             fields.text("ref"),
             /* payloadHashes= */ List.of(),
             /* deploymentCreatedAt= */ at.get(),
             fields.firstText("deployable_url", "commit_url"),
-            fields.text("ref").startsWith("refs/merge-requests/") ? at.get() : null,
+            /* pullRequestRunAt= */ fields.text("ref").startsWith("refs/merge-requests/")
+                ? at.get()
+                : null,
             /* workflow= */ "",
             /* job= */ ""));
   }

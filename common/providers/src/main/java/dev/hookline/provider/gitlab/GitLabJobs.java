@@ -85,11 +85,11 @@ final class GitLabJobs {
         /* attempt= */ 1,
         fields.number(prefix + "id").orElse(0),
         fields.text(prefix + "name"),
-        completed ? "completed" : unfinishedStatus,
+        /* status= */ completed ? "completed" : unfinishedStatus,
         conclusion,
         fields.time(prefix + "created_at").orElse(defaultCreatedAt),
         fields.time(prefix + "started_at").orElse(null),
-        completed ? fields.time(prefix + "finished_at").orElse(null) : null,
-        fields.seconds(prefix + "queued_duration"));
+        /* completedAt= */ completed ? fields.time(prefix + "finished_at").orElse(null) : null,
+        /* queuedSeconds= */ fields.seconds(prefix + "queued_duration"));
   }
 }

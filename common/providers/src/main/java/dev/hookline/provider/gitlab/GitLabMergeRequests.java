@@ -64,18 +64,20 @@ final class GitLabMergeRequests {
         fields.text("title"),
         fields.id("author_id"),
         author.login(),
-        author.kind() == ActorKind.BOT,
-        merged ? "merged" : unmergedState,
+        /* authorIsBot= */ author.kind() == ActorKind.BOT,
+        /* state= */ merged ? "merged" : unmergedState,
         fields.isTrue("draft") || fields.isTrue("work_in_progress"),
         fields.time("created_at").orElse(updatedAt),
         mergedAt,
-        closed ? updatedAt : mergedAt,
+        /* closedAt= */ closed ? updatedAt : mergedAt,
         // A fast-forward makes no merge commit.
-        merged ? fields.firstText("merge_commit_sha", "squash_commit_sha", "last_commit.id") : "",
-        fields.number("source_project_id").orElse(0),
-        fields.text("source_branch"),
-        fields.string("last_commit.id"),
-        fields.text("target_branch"),
+        /* mergeCommitSha= */ merged
+            ? fields.firstText("merge_commit_sha", "squash_commit_sha", "last_commit.id")
+            : "",
+        /* headRepoId= */ fields.number("source_project_id").orElse(0),
+        /* headRef= */ fields.text("source_branch"),
+        /* headSha= */ fields.string("last_commit.id"),
+        /* baseRef= */ fields.text("target_branch"),
         /* baseSha= */ "",
         // Only an import sends the size.
         fields.numberOrNull("additions"),

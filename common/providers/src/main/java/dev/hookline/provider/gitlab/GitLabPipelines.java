@@ -64,21 +64,21 @@ final class GitLabPipelines {
         new WorkflowRun(
             origin,
             event.repoId(),
-            id,
+            /* runId= */ id,
             /* attempt= */ 1,
-            name.isEmpty() ? "pipeline" : name,
-            name,
-            PULL_REQUEST_SOURCES.contains(source) ? "pull_request" : source,
-            fields.text("ref"),
+            /* workflow= */ name.isEmpty() ? "pipeline" : name,
+            /* runName= */ name,
+            /* event= */ PULL_REQUEST_SOURCES.contains(source) ? "pull_request" : source,
+            /* branch= */ fields.text("ref"),
             fields.string("sha"),
-            completed ? "completed" : "in_progress",
+            /* status= */ completed ? "completed" : "in_progress",
             conclusion,
-            createdAt.get(),
-            changedAt,
-            fields.seconds("queued_duration"),
+            /* startedAt= */ createdAt.get(),
+            /* updatedAt= */ changedAt,
+            /* queuedSeconds= */ fields.seconds("queued_duration"),
             runSeconds,
             fields.text("url"),
-            parentId));
+            /* parentRunId= */ parentId));
     if (conclusion.equals("failure") || conclusion.equals("cancelled")) {
       objects.add(
           new WorkflowTransition(

@@ -61,15 +61,15 @@ final class GitLabReviews {
             event.earliest(at),
             event.repoId(),
             number,
-            isApproval ? "review" : "comment",
+            /* kind= */ isApproval ? "review" : "comment",
             id,
-            at,
+            /* submittedAt= */ at,
             /* precedesClose= */ isApproval && !hasTime && isOpen,
             reviewer.id(),
-            reviewer.kind() == ActorKind.BOT,
-            reviewer.id().equals(mergeRequest.id("author_id")),
+            /* reviewerIsBot= */ reviewer.kind() == ActorKind.BOT,
+            /* isByAuthor= */ reviewer.id().equals(mergeRequest.id("author_id")),
             /* isByOutsider= */ false,
-            isApproval ? "approved" : "commented",
+            /* state= */ isApproval ? "approved" : "commented",
             /* deleted= */ false));
   }
 }

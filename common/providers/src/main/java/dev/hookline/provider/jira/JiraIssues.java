@@ -71,10 +71,10 @@ final class JiraIssues {
               origin,
               id,
               event.repoId(),
-              issue.string("key"),
-              fields.text("summary"),
+              /* issueKey= */ issue.string("key"),
+              /* title= */ fields.text("summary"),
               fields.string("issuetype.name"),
-              fields.isTrue("issuetype.subtask"),
+              /* isSubtask= */ fields.isTrue("issuetype.subtask"),
               fields.string("priority.name"),
               fields.string("status.name"),
               category,
@@ -82,9 +82,9 @@ final class JiraIssues {
               fields.strings("labels"),
               JiraAccounts.first(fields, List.of("assignee")).id(),
               createdAt.get(),
-              fields.timeOrDate("duedate").orElse(null),
-              fields.time("resolutiondate").orElse(null),
-              Mentions.findDeployment(fields.textOrJson("description")),
+              /* dueAt= */ fields.timeOrDate("duedate").orElse(null),
+              /* resolvedAt= */ fields.time("resolutiondate").orElse(null),
+              /* namedDeployment= */ Mentions.findDeployment(fields.textOrJson("description")),
               deleted,
               url(issue),
               fields.string("resolution.name"),
@@ -92,7 +92,7 @@ final class JiraIssues {
                   .map(component -> component.string("name"))
                   .toList(),
               fields.string("parent.key"),
-              fields.text("parent.fields.summary")));
+              /* parentTitle= */ fields.text("parent.fields.summary")));
     }
     objects.addAll(transitions(event, origin, id, updatedAt.get()));
     return objects;
