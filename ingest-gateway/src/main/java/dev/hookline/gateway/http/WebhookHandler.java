@@ -86,7 +86,8 @@ final class WebhookHandler {
   private PendingResponse publishUnlessDuplicate(
       WebhookRecord record, Claim claim, Deadline deadline) {
     metrics.recordClaim(claim.outcome());
-    // An attempt in flight may still fail. If both attempts succeed, the job drops the duplicate.
+    // A pending claim changes no response: both requests go on, and the job drops the second.
+    // The first request may still fail, so the second cannot rely on it.
     boolean isDuplicate =
         claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
             && published.contentHash().equals(record.contentHash());
