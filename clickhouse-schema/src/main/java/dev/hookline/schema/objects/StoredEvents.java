@@ -111,12 +111,14 @@ public final class StoredEvents {
   private Optional<Key> lastKeyOfPage(String condition, Map<String, Object> parameters) {
     String sql =
         """
-        SELECT %1$s FROM (
-            SELECT %1$s, sum(least(payload_size, {stored_bytes:UInt32})) OVER (ORDER BY %1$s ROWS UNBOUNDED PRECEDING) AS bytes
-            FROM (SELECT %1$s, payload_size FROM normalized_events WHERE %2$s ORDER BY %1$s LIMIT {page_rows:UInt32}))
-        WHERE bytes <= {page_bytes:UInt64} ORDER BY (%1$s) DESC LIMIT 1""";
+        SELECT ${key} FROM (
+            SELECT ${key}, sum(least(payload_size, {stored_bytes:UInt32})) OVER (ORDER BY ${key} ROWS UNBOUNDED PRECEDING) AS bytes
+            FROM (SELECT ${key}, payload_size FROM normalized_events WHERE ${condition} ORDER BY ${key} LIMIT {page_rows:UInt32}))
+        WHERE bytes <= {page_bytes:UInt64} ORDER BY (${key}) DESC LIMIT 1""";
     Sql lastKey =
-        Sql.of(sql.formatted(KEY, condition))
+        Sql.of(sql)
+            .with("key", KEY)
+            .with("condition", condition)
             .bindAll(parameters)
             .bind("stored_bytes", NormalizedEvent.Payload.MAX_STORED_BYTES)
             .bind("page_rows", maxPageRows)
@@ -135,8 +137,8 @@ public final class StoredEvents {
     if (firstColumn == KEY_COLUMNS.size() - 1) {
       return column + " > " + value;
     }
-    return "(%1$s > %2$s OR (%1$s = %2$s AND %3$s))"
-        .formatted(column, value, isAfter(keyName, firstColumn + 1));
+    String ifEqual = "%s = %s AND %s".formatted(column, value, isAfter(keyName, firstColumn + 1));
+    return "(%s > %s OR (%s))".formatted(column, value, ifEqual);
   }
 
   private void readPage(

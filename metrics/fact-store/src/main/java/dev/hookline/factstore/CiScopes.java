@@ -35,16 +35,16 @@ record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reserv
       """
       SELECT DISTINCT arrayJoin(if(parent_run_id = 0, [run_id], [run_id, parent_run_id]))
       FROM (
-          SELECT run_id, parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
+          SELECT run_id, parent_run_id FROM workflow_runs WHERE org = {org:String} AND ${in_repository} AND ${is_run}
           UNION ALL
           SELECT run_id, parent_run_id FROM workflow_runs
-          WHERE org = {org:String} AND %1$s AND parent_run_id != 0 AND %3$s
+          WHERE org = {org:String} AND ${in_repository} AND parent_run_id != 0 AND ${is_child}
           UNION ALL
           SELECT run_id, parent_run_id FROM workflow_runs
-          WHERE org = {org:String} AND %1$s AND sha != '' AND sha IN (
-              SELECT sha FROM workflow_runs WHERE org = {org:String} AND %1$s AND %2$s
+          WHERE org = {org:String} AND ${in_repository} AND sha != '' AND sha IN (
+              SELECT sha FROM workflow_runs WHERE org = {org:String} AND ${in_repository} AND ${is_run}
               UNION ALL
-              SELECT head_sha FROM fact_workflow_runs WHERE %4$s AND %2$s))""";
+              SELECT head_sha FROM fact_workflow_runs WHERE ${in_scope} AND ${is_run}))""";
 
   /** The objects of some runs of one repository. */
   private record Runs(
@@ -122,12 +122,11 @@ record CiScopes(ClickHouseClient clickHouse, ScopeRouter router, Supplier<Reserv
     while (!unvisited.isEmpty()) {
       List<String> page = unvisited.subList(0, Math.min(unvisited.size(), RUNS_PER_PAGE));
       Sql query =
-          Conditions.format(
-              RELATIVES,
-              Conditions.repositories(List.of(scope.repository())),
-              Conditions.in("run_id", page),
-              Conditions.in("parent_run_id", page),
-              ScopeMarks.condition(List.of(scope)));
+          Sql.of(RELATIVES)
+              .with("in_repository", Conditions.repositories(List.of(scope.repository())))
+              .with("is_run", Conditions.in("run_id", page))
+              .with("is_child", Conditions.in("parent_run_id", page))
+              .with("in_scope", ScopeMarks.condition(List.of(scope)));
       page.clear();
       reader.strings(query).stream().filter(found::add).forEach(unvisited::add);
     }

@@ -30,8 +30,8 @@ final class Selections {
   /** A child pipeline has a name of its own, but its jobs count for its parent. */
   private static final String DEPLOYING_RUNS =
       """
-      %1$s AND (%2$s OR parent_run_id != 0 OR run_id IN (
-          SELECT parent_run_id FROM workflow_runs WHERE org = {org:String} AND %1$s AND parent_run_id != 0))""";
+      ${in_repositories} AND (${deploys} OR parent_run_id != 0 OR run_id IN (
+          SELECT parent_run_id FROM workflow_runs WHERE org = {org:String} AND ${in_repositories} AND parent_run_id != 0))""";
 
   /** This finds more issues than the incidents. The rules decide. */
   private static final Sql MAY_BE_INCIDENT =
@@ -68,7 +68,9 @@ final class Selections {
       deploying.forEach(key -> workflows.addAll(router.deployingWorkflows(key)));
       Sql repositories = Conditions.repositories(deploying);
       Sql runs =
-          Conditions.format(DEPLOYING_RUNS, repositories, Conditions.in("workflow", workflows));
+          Sql.of(DEPLOYING_RUNS)
+              .with("in_repositories", repositories)
+              .with("deploys", Conditions.in("workflow", workflows));
       Sql changedRuns = Conditions.and(runs, changed.condition(InputTable.of(WorkflowRun.class)));
       Sql runIds = reader.select("source, run_id", WorkflowRun.class, changedRuns);
       conditions.put(WorkflowRun.class, runs);

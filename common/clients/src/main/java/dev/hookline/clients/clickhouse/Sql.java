@@ -67,6 +67,18 @@ public record Sql(String text, Map<String, String> parameters) {
     return bound;
   }
 
+  /** Replaces <code>${name}</code> by trusted SQL, such as a list of columns. */
+  public Sql with(String name, String sql) {
+    return with(name, of(sql));
+  }
+
+  /** Replaces <code>${name}</code> by trusted SQL, and keeps the values of both. */
+  public Sql with(String name, Sql sql) {
+    Map<String, String> bound = new HashMap<>(parameters);
+    bound.putAll(sql.parameters);
+    return new Sql(text.replace("${" + name + "}", sql.text), bound);
+  }
+
   /** Returns the length of a parameter in the URL. A quote takes 3 bytes, a Chinese character 9. */
   public static int encodedLength(String parameter) {
     return URLEncoder.encode(parameter, StandardCharsets.UTF_8).length();

@@ -110,13 +110,13 @@ final class GeneratedHistory {
     }
     String insert =
         """
-        INSERT INTO %2$s
+        INSERT INTO ${table}
         WITH concat('X', toString(copy)) AS suffix,
-            (SELECT groupArrayArray([account_id, login]) FROM %1$saccounts FINAL WHERE kind = 'bot') AS bots
-        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range({first:UInt32}, {end:UInt32}) AS copy
-        SETTINGS max_block_size = 16000, min_insert_block_size_rows = 400000, max_threads = 1"""
-            .formatted(SEED_PREFIX, table, values);
-    Sql statement = Sql.of(insert).bind("org", org).bind("copies", copies);
+            (SELECT groupArrayArray([account_id, login]) FROM ${seed}accounts FINAL WHERE kind = 'bot') AS bots
+        SELECT ${values} FROM ${seed}${table} FINAL ARRAY JOIN range({first:UInt32}, {end:UInt32}) AS copy
+        SETTINGS max_block_size = 16000, min_insert_block_size_rows = 400000, max_threads = 1""";
+    Sql ofSeed = Sql.of(insert).with("seed", SEED_PREFIX).with("values", values.toString());
+    Sql statement = ofSeed.with("table", table).bind("org", org).bind("copies", copies);
     for (long first = 0; first < copies; first += COPIES_PER_STATEMENT) {
       long end = Math.min(copies, first + COPIES_PER_STATEMENT);
       writer.execute(statement.bind("first", first).bind("end", end));

@@ -36,12 +36,12 @@ enum SearchTarget {
    */
   private static final String NEWEST_MATCHES =
       """
-      SELECT %1$s FROM %2$s FINAL
+      SELECT ${columns} FROM ${table} FINAL
       PREWHERE org = {org:String} AND (scope, row_id) IN (
-          SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND (%3$s)
-          ORDER BY %4$s DESC, row_id LIMIT 500)
-      WHERE %3$s
-      ORDER BY %4$s DESC, row_id LIMIT {limit:UInt32}
+          SELECT scope, row_id FROM ${table} WHERE org = {org:String} AND (${filter})
+          ORDER BY ${time} DESC, row_id LIMIT 500)
+      WHERE ${filter}
+      ORDER BY ${time} DESC, row_id LIMIT {limit:UInt32}
       """;
 
   private final String table;
@@ -58,6 +58,10 @@ enum SearchTarget {
   Sql newestMatches(String condition) {
     String filter =
         this == DIRECT_COMMITS ? "kind = 'commit' AND (%s)".formatted(condition) : condition;
-    return Sql.of(NEWEST_MATCHES.formatted(columns, table, filter, timeColumn));
+    return Sql.of(NEWEST_MATCHES)
+        .with("columns", columns)
+        .with("table", table)
+        .with("filter", filter)
+        .with("time", timeColumn);
   }
 }

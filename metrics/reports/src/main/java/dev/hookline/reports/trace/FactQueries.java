@@ -97,13 +97,14 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       String table, String columns, String condition, List<String> keys) {
     String query =
         """
-        SELECT %1$s, count() OVER () AS total FROM %2$s FINAL
+        SELECT ${columns}, count() OVER () AS total FROM ${table} FINAL
         PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND %3$s)
-        WHERE %3$s
+            SELECT scope, row_id FROM ${table} WHERE org = {org:String} AND ${condition})
+        WHERE ${condition}
         ORDER BY created_at DESC, row_id LIMIT {max_listed:UInt32}
         """;
-    return rowsForKeys(Sql.of(query.formatted(columns, table, condition)), keys);
+    Sql select = Sql.of(query).with("columns", columns).with("table", table);
+    return rowsForKeys(select.with("condition", condition), keys);
   }
 
   List<ResultRow> statusChangesOf(ResultRow issue) {
@@ -119,14 +120,18 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   private ResultRow byKey(String table, String keyColumn, String key, String... columns) {
     String query =
         """
-        SELECT %1$s FROM %2$s FINAL
+        SELECT ${columns} FROM ${table} FINAL
         PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM %2$s WHERE org = {org:String} AND %3$s = {key:String})
-        WHERE %3$s = {key:String}
+            SELECT scope, row_id FROM ${table} WHERE org = {org:String} AND ${key_column} = {key:String})
+        WHERE ${key_column} = {key:String}
         ORDER BY version DESC LIMIT 1
-        """
-            .formatted(String.join(", ", columns), table, keyColumn);
-    return key.isEmpty() ? ResultRow.MISSING : firstRow(Sql.of(query).bind("key", key));
+        """;
+    Sql select =
+        Sql.of(query)
+            .with("columns", String.join(", ", columns))
+            .with("table", table)
+            .with("key_column", keyColumn);
+    return key.isEmpty() ? ResultRow.MISSING : firstRow(select.bind("key", key));
   }
 
   List<ResultRow> deploymentsOf(ResultRow change) {
@@ -191,15 +196,16 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
         PREWHERE org = {org:String} AND (scope, row_id) IN (
             SELECT scope, row_id FROM fact_deployments
             WHERE org = {org:String} AND service = {service:String}
-                AND (ifNull(succeeded_at, created_at), deployment_key) %1$s ({at:DateTime64(3, 'UTC')}, {deployment_key:String}))
+                AND (ifNull(succeeded_at, created_at), deployment_key) ${beyond} ({at:DateTime64(3, 'UTC')}, {deployment_key:String}))
         WHERE service = {service:String}
             AND if({is_production:Bool}, is_production, environment = {environment:String})
-            AND (live_at, deployment_key) %1$s ({at:DateTime64(3, 'UTC')}, {deployment_key:String})
-        ORDER BY (live_at, deployment_key) %2$s LIMIT 1
-        """
-            .formatted(isNext ? ">" : "<", isNext ? "ASC" : "DESC");
+            AND (live_at, deployment_key) ${beyond} ({at:DateTime64(3, 'UTC')}, {deployment_key:String})
+        ORDER BY (live_at, deployment_key) ${order} LIMIT 1
+        """;
     return firstRow(
         bindColumns(query, deployment, "service", "is_production", "environment", "deployment_key")
+            .with("beyond", isNext ? ">" : "<")
+            .with("order", isNext ? "ASC" : "DESC")
             .bind("at", deployment.time("live_at")));
   }
 

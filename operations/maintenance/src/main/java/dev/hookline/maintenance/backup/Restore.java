@@ -140,14 +140,18 @@ final class Restore {
     String statement =
         target.replacesDuplicates()
             ? """
-            INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s FINAL WHERE _partition_id = {partition:String}
-                AND %6$s NOT IN (SELECT %6$s FROM %5$s WHERE _partition_id = {partition:String}) %4$s"""
-            : "INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s WHERE _partition_id = {partition:String} %4$s";
+            INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
+                AND ${key_and_version} NOT IN (SELECT ${key_and_version} FROM ${live} WHERE _partition_id = {partition:String}) ${settings}"""
+            : "INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} WHERE _partition_id = {partition:String} ${settings}";
     // The backup's key, because a migration may have added a column to the live key.
     Sql copy =
-        Sql.of(
-            statement.formatted(
-                missing, columns, staged, INSERT_SETTINGS, target.quoted(), keyAndVersion(source)));
+        Sql.of(statement)
+            .with("missing", missing)
+            .with("columns", columns)
+            .with("staged", staged)
+            .with("settings", INSERT_SETTINGS)
+            .with("live", target.quoted())
+            .with("key_and_version", keyAndVersion(source));
     long added = 0;
     Replicas.createLocalTable(writer, missing, target.name());
     for (String partition : partitions(staged)) {

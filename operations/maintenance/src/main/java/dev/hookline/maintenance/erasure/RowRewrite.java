@@ -101,8 +101,8 @@ final class RowRewrite {
             .map(column -> newValues.getOrDefault(column.name(), column.quoted()))
             .collect(Collectors.joining(", "));
     execute(
-        "INSERT INTO %1$scopies (%2$s) SELECT %3$s FROM %1$sdraft SETTINGS async_insert = 0, insert_deduplicate = 0"
-            .formatted(prefix, MergeTreeTable.quote(table.columns()), values));
+        "INSERT INTO %scopies (%s) SELECT %s FROM %sdraft SETTINGS async_insert = 0, insert_deduplicate = 0"
+            .formatted(prefix, MergeTreeTable.quote(table.columns()), values, prefix));
   }
 
   /**
@@ -133,11 +133,11 @@ final class RowRewrite {
   private void publishCopies(String copies) {
     String statement =
         table.isReplicated()
-            ? "ALTER TABLE %2$s ATTACH PARTITION ID {partition:String} FROM %1$s SETTINGS alter_sync = 2"
-            : "ALTER TABLE %1$s MOVE PARTITION ID {partition:String} TO TABLE %2$s";
+            ? "ALTER TABLE ${table} ATTACH PARTITION ID {partition:String} FROM ${copies} SETTINGS alter_sync = 2"
+            : "ALTER TABLE ${copies} MOVE PARTITION ID {partition:String} TO TABLE ${table}";
+    Sql publish = Sql.of(statement).with("copies", copies).with("table", table.quoted());
     for (String partition : execute("SELECT DISTINCT _partition_id FROM " + copies)) {
-      writer.execute(
-          Sql.of(statement.formatted(copies, table.quoted())).bind("partition", partition));
+      writer.execute(publish.bind("partition", partition));
     }
   }
 
@@ -148,11 +148,10 @@ final class RowRewrite {
             ? table.columns().stream().filter(Column::isKey).toList()
             : table.columns();
     // As text, because the hash of a NULL is NULL.
+    String hash = "sipHash128(toString(tuple(%s)))".formatted(MergeTreeTable.quote(identity));
     String isOld =
-        """
-        _partition_id IN (SELECT erase_partition FROM %2$s)
-        AND sipHash128(toString(tuple(%1$s))) IN (SELECT sipHash128(toString(tuple(%1$s))) FROM %2$s)"""
-            .formatted(MergeTreeTable.quote(identity), journal);
+        "_partition_id IN (SELECT erase_partition FROM %s) AND %s IN (SELECT %s FROM %s)"
+            .formatted(journal, hash, hash, journal);
     String anyOldRow =
         "SELECT _partition_id FROM %s WHERE %s LIMIT 1".formatted(table.quoted(), isOld);
     for (List<String> partition = execute(anyOldRow);

@@ -56,9 +56,9 @@ final class StagedObjects {
             .bind("tables", StagingTables.anyPrefix(COMMAND)));
     run(
         """
-        CREATE TABLE %1$s ENGINE = MergeTree ORDER BY (toYYYYMM(payload_time), %2$s) %3$s
-        EMPTY AS SELECT %2$s, true AS was_read FROM normalized_events"""
-            .formatted(events, StoredEvents.KEY, SETTINGS));
+        CREATE TABLE %s ENGINE = MergeTree ORDER BY (toYYYYMM(payload_time), %s) %s
+        EMPTY AS SELECT %s, true AS was_read FROM normalized_events"""
+            .formatted(events, StoredEvents.KEY, SETTINGS, StoredEvents.KEY));
     for (ObjectTable table : tables.values()) {
       run(
           "CREATE TABLE %s ENGINE = ReplacingMergeTree(version) ORDER BY (%s) %s EMPTY AS SELECT %s FROM %s"
@@ -94,7 +94,7 @@ final class StagedObjects {
 
   /** Returns a filter for {@link StoredEvents}: the events that were not scanned yet. */
   String isNew(String page) {
-    return "%1$s NOT IN (SELECT %1$s FROM %2$s WHERE %3$s)".formatted(IDENTITY, events, page);
+    return IDENTITY + " NOT IN (SELECT %s FROM %s WHERE %s)".formatted(IDENTITY, events, page);
   }
 
   /** Counts the rows that readers see and that {@link #deleteOutdated} would delete. */
@@ -105,10 +105,9 @@ final class StagedObjects {
 
   /** Inserts the successors of outdated rows, so that readers see them after the deletion. */
   void publishSuccessors(ObjectTable table) {
-    publish(
-        table,
-        "(%1$s) IN (SELECT %1$s FROM %2$s FINAL WHERE %3$s)"
-            .formatted(table.key(), table.name(), isOutdated(table)));
+    String keys =
+        "SELECT %s FROM %s FINAL WHERE %s".formatted(table.key(), table.name(), isOutdated(table));
+    publish(table, "(%s) IN (%s)".formatted(table.key(), keys));
   }
 
   void deleteOutdated(ObjectTable table) {
@@ -124,9 +123,10 @@ final class StagedObjects {
   }
 
   private void publish(ObjectTable table, String condition) {
-    run(
-        "INSERT INTO %1$s (%2$s, ingest_block) SELECT %2$s, (SELECT generateUUIDv7()) FROM %3$s FINAL WHERE %4$s"
-            .formatted(table.name(), table.columns(), staged(table.name()), condition));
+    String rows =
+        "SELECT %s, (SELECT generateUUIDv7()) FROM %s FINAL WHERE %s"
+            .formatted(table.columns(), staged(table.name()), condition);
+    run("INSERT INTO %s (%s, ingest_block) %s".formatted(table.name(), table.columns(), rows));
   }
 
   /** Returns false if a later rebuild has dropped the tables. */
@@ -142,8 +142,11 @@ final class StagedObjects {
   private String isOutdated(ObjectTable table) {
     // As text, because the hash of a NULL is NULL.
     String content = "sipHash64(toString(tuple(" + table.columns() + ")))";
-    return "%1$s IN (SELECT %1$s FROM %2$s WHERE was_read) AND %3$s NOT IN (SELECT %3$s FROM %4$s)"
-        .formatted(IDENTITY, events, content, staged(table.name()));
+    String wasRead =
+        IDENTITY + " IN (SELECT %s FROM %s WHERE was_read)".formatted(IDENTITY, events);
+    String differs =
+        content + " NOT IN (SELECT %s FROM %s)".formatted(content, staged(table.name()));
+    return wasRead + " AND " + differs;
   }
 
   private String staged(String table) {
