@@ -89,8 +89,9 @@
     <kafka.broker.version>4.4.0</kafka.broker.version>
     <javalin.version>7.2.3</javalin.version>
     <postgresql.version>42.7.13</postgresql.version>
-    <hikari.version>5.1.0</hikari.version>
-    <httpclient.version>5.4.4</httpclient.version>
+    <hikari.version>7.1.0</hikari.version>
+    <httpclient.version>5.7</httpclient.version>
+    <httpcore.version>5.5.1</httpcore.version>
     <jedis.version>8.0.2</jedis.version>
     <clickhouse.client.version>0.10.0</clickhouse.client.version>
     <jackson.version>2.22.0</jackson.version>
@@ -102,7 +103,7 @@
     <slf4j.version>2.0.18</slf4j.version>
     <uuid.generator.version>5.1.0</uuid.generator.version>
     <caffeine.version>3.2.3</caffeine.version>
-    <!-- circuit breakers and retries, instead of our own; it has no dependencies -->
+    <!-- only for circuit breakers; it has no dependencies -->
     <failsafe.version>3.3.2</failsafe.version>
     <echarts.version>6.1.0</echarts.version>
     <echarts.sha256>681aff88cc1038c3fa941a3a53d1b177a52250b05335efc607d6105ae13be481</echarts.sha256>
@@ -212,6 +213,8 @@
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers.version}</version></dependency>
 
       <!-- Pinned because two parents ask for different versions (enforcer: convergence, upper bounds). -->
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.10.1</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.20.0</version></dependency>
