@@ -16,10 +16,8 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline audit}. */
@@ -30,13 +28,8 @@ import picocli.CommandLine.Option;
       "",
       "Exit code 0: settled, and nothing is lost, invented, duplicated, changed, expired or"
           + " miscounted; 1: not settled, or any of these; 2: nothing could be compared."
-    },
-    mixinStandardHelpOptions = true)
-public final class AuditCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class AuditCommand extends InstallationCommand {
 
   @Option(
       names = "--json",
@@ -58,7 +51,7 @@ public final class AuditCommand implements Callable<Integer> {
   private @Nullable String since;
 
   AuditCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -69,7 +62,7 @@ public final class AuditCommand implements Callable<Integer> {
     Optional<Instant> from =
         Optional.ofNullable(since).map(text -> parseSince(text, Instant.now()));
     Terminal terminal = context.terminal(json);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
       report =

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.Backups;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,13 +24,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Events may arrive meanwhile. The setting backup.to (HOOKLINE_BACKUP_TO) names the place.",
       "'hookline recover --backup latest' restores the newest backup."
-    },
-    mixinStandardHelpOptions = true)
-public final class BackupCommand implements Runnable {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class BackupCommand extends InstallationCommand {
 
   @Parameters(arity = "0..1", paramLabel = "list", description = "Only list the complete backups.")
   private @Nullable String action;
@@ -42,21 +37,22 @@ public final class BackupCommand implements Runnable {
   private boolean json;
 
   BackupCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
-  public void run() {
+  public Integer call() {
     if (action != null && !action.equals("list")) {
       throw HooklineException.error("backup takes 'list' or nothing; got '" + action + "'");
     }
     Terminal terminal = context.terminal(json);
-    Backups backups = installationOption.load(context).backups();
+    Backups backups = loadInstallation().backups();
     if (action == null) {
       create(backups, terminal);
     } else {
       list(backups, terminal);
     }
+    return ExitCode.OK;
   }
 
   private void create(Backups backups, Terminal terminal) {

@@ -16,10 +16,8 @@ import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,13 +30,8 @@ import picocli.CommandLine.Parameters;
       "It first shows what it would replace, and what would remain. The person's work stays in the teams' numbers."
           + " An erasure cannot be undone. See docs/operate/personal-data.md.",
       "Exit code 0: erased; 1: not confirmed, nothing has changed; 2: incomplete, run it again."
-    },
-    mixinStandardHelpOptions = true)
-public final class EraseCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class EraseCommand extends InstallationCommand {
 
   @Parameters(
       paramLabel = "STRING",
@@ -72,13 +65,13 @@ public final class EraseCommand implements Callable<Integer> {
   private boolean json;
 
   EraseCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
   public Integer call() throws InterruptedException {
     Terminal terminal = context.terminal(json);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     try (Erasures erasures = installation.erasures()) {
       PersonSearch.Result person;
       Erasures.Preview preview;

@@ -17,7 +17,6 @@ import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,13 +27,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = "List what is behind a metric: what counts, what does not, and why.",
-    footer = {"", "Without a name it lists the metrics."},
-    mixinStandardHelpOptions = true)
-public final class ExplainCommand implements Callable<Integer> {
+    footer = {"", "Without a name it lists the metrics."})
+public final class ExplainCommand extends InstallationCommand {
 
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "METRIC", arity = "0..1", description = "Such as lead-time.")
@@ -57,7 +52,7 @@ public final class ExplainCommand implements Callable<Integer> {
   private boolean json;
 
   ExplainCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -77,7 +72,7 @@ public final class ExplainCommand implements Callable<Integer> {
     Explanation explanation =
         Panels.explanations()
             .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, "week", explanation.parameters());

@@ -19,22 +19,15 @@ import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ParameterException;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline findings}. */
 @Command(
     name = "findings",
     description = "Say what changed and since when: shifts, stalls, and flaky or starved jobs.",
-    footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."},
-    mixinStandardHelpOptions = true)
-public final class FindingsCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."})
+public final class FindingsCommand extends InstallationCommand {
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
   private String org = "";
@@ -52,12 +45,12 @@ public final class FindingsCommand implements Callable<Integer> {
   private boolean json;
 
   FindingsCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
   public Integer call() {
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     ClickHouseClient analyst = installation.analyst();
     Terminal terminal = context.terminal(json);
     org = validatedOrg(new KnownNames(analyst));

@@ -37,7 +37,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,14 +52,10 @@ import picocli.CommandLine.Parameters;
       "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md.",
       "Exit code 1 if a step or an object was skipped."
     },
-    subcommands = ImportGitCommand.class,
-    mixinStandardHelpOptions = true)
-public final class ImportCommand implements Callable<Integer> {
+    subcommands = ImportGitCommand.class)
+public final class ImportCommand extends InstallationCommand {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
 
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", arity = "0..1", description = "github, gitlab or jira.")
@@ -94,7 +89,7 @@ public final class ImportCommand implements Callable<Integer> {
   private boolean json;
 
   ImportCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -102,7 +97,7 @@ public final class ImportCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     ApiConfig config = options.load(context, source);
     String org = options.org(config);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
     awaitJob(installation, terminal);

@@ -21,7 +21,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,15 +33,11 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md#import-a-clone."
-    },
-    mixinStandardHelpOptions = true)
-public final class ImportGitCommand implements Callable<Integer> {
+    })
+public final class ImportGitCommand extends InstallationCommand {
 
   private static final String SECRET = "HOOKLINE_GIT_SECRET";
 
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
   @Mixin private CloneOptions cloneOptions;
 
   @Parameters(paramLabel = "DIR", description = "The clone; it may be bare.")
@@ -63,7 +58,7 @@ public final class ImportGitCommand implements Callable<Integer> {
   private boolean json;
 
   ImportGitCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -79,7 +74,7 @@ public final class ImportGitCommand implements Callable<Integer> {
       if (gateway.isPresent()) {
         result = send(git, name, gatewayUrl(), secret(), StoredHistory.unknown(), terminal);
       } else {
-        Installation installation = installationOption.load(context);
+        Installation installation = loadInstallation();
         result = importInto(installation, context, git, name, terminal);
         FactsWait.afterImport(installation, terminal, name);
         terminal.print(

@@ -21,10 +21,8 @@ import io.modelcontextprotocol.spec.McpSchema.Tool;
 import io.modelcontextprotocol.spec.McpSchema.ToolAnnotations;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -35,16 +33,13 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "It speaks the Model Context Protocol on stdin and stdout; see docs/read/api.md."
-    },
-    mixinStandardHelpOptions = true)
-public final class McpCommand implements Callable<Integer> {
-  private final CliContext context;
+    })
+public final class McpCommand extends InstallationCommand {
 
-  @Mixin private InstallationOption installationOption;
   @Spec private CommandSpec command;
 
   McpCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -100,7 +95,7 @@ public final class McpCommand implements Callable<Integer> {
           .forEach((name, value) -> arguments.put(name, value == null ? "" : value.toString()));
     }
     try {
-      JsonNode answer = operation.answer(installationOption.load(context).analyst(), arguments);
+      JsonNode answer = operation.answer(loadInstallation().analyst(), arguments);
       return CallToolResult.builder().addTextContent(answer.toString()).build();
     } catch (ParameterException | HooklineException e) {
       return CallToolResult.builder().addTextContent(e.getMessage()).isError(true).build();

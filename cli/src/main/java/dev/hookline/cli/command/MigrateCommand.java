@@ -14,22 +14,15 @@ import dev.hookline.clients.status.Health;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline migrate}. */
 @Command(
     name = "migrate",
-    description = "Migrate the ClickHouse schema and create the Kafka topics.",
-    mixinStandardHelpOptions = true)
-public final class MigrateCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    description = "Migrate the ClickHouse schema and create the Kafka topics.")
+public final class MigrateCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print one JSON object: done[].")
   private boolean json;
@@ -41,7 +34,7 @@ public final class MigrateCommand implements Callable<Integer> {
   private long wait;
 
   MigrateCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -50,7 +43,7 @@ public final class MigrateCommand implements Callable<Integer> {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
     Terminal terminal = context.terminal(json);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     List<String> done;
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {

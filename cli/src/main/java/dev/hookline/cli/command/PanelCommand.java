@@ -21,7 +21,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,13 +34,9 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Without a name it lists the panels. docs/reference/metrics.md defines the metrics."
-    },
-    mixinStandardHelpOptions = true)
-public final class PanelCommand implements Callable<Integer> {
+    })
+public final class PanelCommand extends InstallationCommand {
 
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The panel, such as dora.")
@@ -54,7 +49,7 @@ public final class PanelCommand implements Callable<Integer> {
   private boolean json;
 
   PanelCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -68,7 +63,7 @@ public final class PanelCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Panel panel = panels.get(KnownNames.validate("panel", name, panels.keySet()));
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, period, panel.parameters());

@@ -10,9 +10,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,13 +19,8 @@ import picocli.CommandLine.Parameters;
     name = "query",
     description =
         "Run one statement in ClickHouse as the analyst, who can only read and sees no payloads.",
-    footer = {"", "Read the views, whose names begin with v_: hookline query 'SHOW TABLES'."},
-    mixinStandardHelpOptions = true)
-public final class QueryCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    footer = {"", "Read the views, whose names begin with v_: hookline query 'SHOW TABLES'."})
+public final class QueryCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "SQL", description = "The statement.")
   private String sql;
@@ -49,13 +42,13 @@ public final class QueryCommand implements Callable<Integer> {
   private boolean withPayloads;
 
   QueryCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(false);
-    try (InputStream result = run(terminal, installationOption.load(context))) {
+    try (InputStream result = run(terminal, loadInstallation())) {
       if (raw) {
         result.transferTo(context.out());
         context.out().flush();

@@ -15,9 +15,7 @@ import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline rebuild}. */
@@ -29,13 +27,8 @@ import picocli.CommandLine.Option;
       "Use it after an upgrade that changes a provider, or if the audit reports object_difference."
           + " The job must be running, in the same version. If the command is interrupted, run it again.",
       "Exit code 0: done; 1: done, but some payloads are unreadable; 2: incomplete."
-    },
-    mixinStandardHelpOptions = true)
-public final class RebuildCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class RebuildCommand extends InstallationCommand {
 
   @Option(
       names = "--json",
@@ -50,7 +43,7 @@ public final class RebuildCommand implements Callable<Integer> {
   private long wait = 120;
 
   RebuildCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -59,7 +52,7 @@ public final class RebuildCommand implements Callable<Integer> {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
     Terminal terminal = context.terminal(json);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     JobBarrier job =
         JobBarrier.of(installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM);
     RebuildResult result;

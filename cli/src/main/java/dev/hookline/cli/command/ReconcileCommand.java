@@ -18,7 +18,6 @@ import dev.hookline.importer.reconcile.HookCompleteness;
 import dev.hookline.importer.reconcile.Reconciler;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,13 +30,9 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "The worker does this every 10 minutes. Exit code 1 if a hook has a problem that a redelivery cannot fix."
-    },
-    mixinStandardHelpOptions = true)
-public final class ReconcileCommand implements Callable<Integer> {
+    })
+public final class ReconcileCommand extends InstallationCommand {
 
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", description = "github or gitlab.")
@@ -52,7 +47,7 @@ public final class ReconcileCommand implements Callable<Integer> {
   private List<String> repositories = new ArrayList<>();
 
   ReconcileCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -64,7 +59,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(false);
     ApiConfig config = options.load(context, source);
     String org = options.org(config);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     ClickHouseClient writer = installation.requireWriter();
 
     Reconciler.Result result =

@@ -25,10 +25,8 @@ import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline recover}. */
@@ -39,13 +37,8 @@ import picocli.CommandLine.Option;
       "",
       "It removes no event, and deliveries may continue. If it is interrupted, run it again.",
       "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete."
-    },
-    mixinStandardHelpOptions = true)
-public final class RecoverCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class RecoverCommand extends InstallationCommand {
 
   @Option(
       names = "--backup",
@@ -78,7 +71,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private boolean json;
 
   RecoverCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -87,7 +80,7 @@ public final class RecoverCommand implements Callable<Integer> {
       throw HooklineException.error("--wait must be 1 or more; got " + wait);
     }
     Terminal terminal = context.terminal(json);
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     Migrations.apply(installation).forEach(terminal::log);
     Optional<Backup> backup =
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,12 +20,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "report",
     description =
-        "Write the pages Delivery and Pull requests as one HTML file, for mail and archives.",
-    mixinStandardHelpOptions = true)
-public final class ReportCommand implements Callable<Integer> {
-  private final CliContext context;
+        "Write the pages Delivery and Pull requests as one HTML file, for mail and archives.")
+public final class ReportCommand extends InstallationCommand {
 
-  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
@@ -40,12 +36,12 @@ public final class ReportCommand implements Callable<Integer> {
   private Path out;
 
   ReportCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
   public Integer call() {
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     try {
       PanelFilter panelFilter =
           filter.load(installation, period, Set.of("repo_id", "team", "service"));

@@ -12,9 +12,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.status.Status;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code hookline status}. */
@@ -24,13 +22,8 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Exit code 1 if the job or a component other than Redis is not up, or if data is missing or wrong. Otherwise 0."
-    },
-    mixinStandardHelpOptions = true)
-public final class StatusCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class StatusCommand extends InstallationCommand {
 
   @Option(names = "--all", description = "List every organisation, hook and secret.")
   private boolean all;
@@ -39,7 +32,7 @@ public final class StatusCommand implements Callable<Integer> {
   private boolean json;
 
   StatusCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
@@ -58,7 +51,7 @@ public final class StatusCommand implements Callable<Integer> {
         .map(LocalInstallation::phase)
         .filter(phase -> !phase.equals("ready"))
         .ifPresent(phase -> terminal.log("the stack is " + phase));
-    Installation installation = installationOption.load(context);
+    Installation installation = loadInstallation();
     StatusReport report;
     try (Progress progress = terminal.progress("checking")) {
       progress.setStep("all components");

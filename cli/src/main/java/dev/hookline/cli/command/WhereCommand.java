@@ -18,9 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,13 +29,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."
-    },
-    mixinStandardHelpOptions = true)
-public final class WhereCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+public final class WhereCommand extends InstallationCommand {
 
   @Parameters(
       paramLabel = "WHAT",
@@ -60,12 +53,12 @@ public final class WhereCommand implements Callable<Integer> {
   private boolean json;
 
   WhereCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override
   public Integer call() {
-    SearchResult result = search(installationOption.load(context).analyst());
+    SearchResult result = search(loadInstallation().analyst());
     Terminal terminal = context.terminal(json);
     if (result.changes().isEmpty()) {
       printOtherMatches(result, terminal);

@@ -1,7 +1,7 @@
 package dev.hookline.cli.connect;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
@@ -16,9 +16,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,13 +28,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",
       "Exit code 1 if a step is still missing; run it again to continue."
-    },
-    mixinStandardHelpOptions = true)
-final class ConnectGitHubCommand implements Callable<Integer> {
-
-  private final CliContext context;
-
-  @Mixin private InstallationOption installationOption;
+    })
+final class ConnectGitHubCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "OWNER", description = "The organisation or account at GitHub.")
   private String owner;
@@ -72,7 +65,7 @@ final class ConnectGitHubCommand implements Callable<Integer> {
   private String wait;
 
   ConnectGitHubCommand(CliContext context) {
-    this.context = context;
+    super(context);
   }
 
   @Override

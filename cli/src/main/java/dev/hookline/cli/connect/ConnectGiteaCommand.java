@@ -47,7 +47,7 @@ final class ConnectGiteaCommand extends ConnectSecretCommand {
    * A second run keeps the stored server and token. The stored token never goes to another server.
    */
   @Override
-  ObjectNode sections(CliContext context, Connection connection) {
+  ObjectNode sections(Connection connection) {
     Optional<Secret> givenToken =
         Optional.ofNullable(context.environment().get(TOKEN_VARIABLE))
             .filter(text -> !text.isBlank())

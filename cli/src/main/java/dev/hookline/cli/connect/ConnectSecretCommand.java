@@ -5,7 +5,7 @@ import static dev.hookline.importer.Payloads.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
@@ -19,22 +19,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Connects a source that needs only a secret, and prints what to enter where. */
-@Command(mixinStandardHelpOptions = true)
-abstract class ConnectSecretCommand implements Callable<Integer> {
+abstract class ConnectSecretCommand extends InstallationCommand {
 
-  private final CliContext context;
   private final String source;
   private final String instructions;
-
-  @Mixin private InstallationOption installationOption;
 
   @Parameters(paramLabel = "ORG", description = "The organisation in Hookline, such as my-company.")
   private String org;
@@ -47,7 +41,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
 
   /** The instructions have the placeholders {url}, {org} and {secret}. */
   ConnectSecretCommand(CliContext context, String source, String instructions) {
-    this.context = context;
+    super(context);
     this.source = source;
     this.instructions = instructions;
   }
@@ -66,7 +60,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
   }
 
   /** Returns the sections to store beside the webhook's. */
-  ObjectNode sections(CliContext context, Connection connection) {
+  ObjectNode sections(Connection connection) {
     return object();
   }
 
@@ -78,7 +72,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
       List<Secret> secrets = secrets(connection.secrets());
       if (!secrets.isEmpty()) {
         validate(secrets);
-        connection.save(secrets, address, sections(context, connection));
+        connection.save(secrets, address, sections(connection));
         connection.activate();
       }
       Terminal terminal = connection.terminal();
@@ -141,7 +135,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
     }
 
     @Override
-    ObjectNode sections(CliContext context, Connection connection) {
+    ObjectNode sections(Connection connection) {
       return new GitLabAccess(context, connection).sections();
     }
 
