@@ -22,11 +22,6 @@ public final class Terminal {
     this.json = json;
   }
 
-  /** Returns true with {@code --json}. */
-  public boolean json() {
-    return json;
-  }
-
   /** Prints text to stdout, or to stderr with {@code --json}. */
   public void print(String line) {
     (json ? err : out).println(ControlCharacters.escape(line));

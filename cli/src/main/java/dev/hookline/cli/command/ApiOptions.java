@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
-import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.api.ApiConfig;
@@ -25,16 +24,12 @@ final class ApiOptions {
 
   /** Without credentials for the source, those of {@code hookline connect} are used. */
   ApiConfig load(CliContext context, String source) {
-    try {
-      ApiConfig config =
-          Settings.load(
-              file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
-      // An import from Jira takes the organisation of the connected GitHub.
-      String connected = source.equals("gitlab") ? source : "github";
-      return withConnection(config, ConnectionStore.in(context.home()), connected);
-    } catch (SettingException e) {
-      throw HooklineException.error(e.getMessage(), e);
-    }
+    ApiConfig config =
+        Settings.load(
+            file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
+    // An import from Jira takes the organisation of the connected GitHub.
+    String connected = source.equals("gitlab") ? source : "github";
+    return withConnection(config, ConnectionStore.in(context.home()), connected);
   }
 
   private ApiConfig withConnection(ApiConfig config, ConnectionStore store, String source) {

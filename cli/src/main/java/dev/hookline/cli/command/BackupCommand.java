@@ -1,6 +1,7 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static dev.hookline.importer.Payloads.object;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
@@ -70,13 +71,9 @@ public final class BackupCommand extends InstallationCommand {
   private static void list(Backups backups, Terminal terminal) {
     List<Backup> all = backups.list();
     terminal.print((all.isEmpty() ? "no backups in " : "backups in ") + backups.location());
-    ObjectNode result = JsonNodeFactory.instance.objectNode().put("location", backups.location());
-    ArrayNode array = result.putArray("backups");
-    for (Backup backup : all) {
-      terminal.print(backup.name() + "  " + kind(backup));
-      array.add(toJson(backup));
-    }
-    terminal.result(result);
+    all.forEach(backup -> terminal.print(backup.name() + "  " + kind(backup)));
+    List<ObjectNode> listed = all.stream().map(BackupCommand::toJson).toList();
+    terminal.result(object("location", backups.location(), "backups", listed));
   }
 
   private static String kind(Backup backup) {

@@ -1,6 +1,7 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.hookline.importer.Payloads.object;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -16,7 +17,6 @@ import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,8 +62,7 @@ public final class ExplainCommand extends InstallationCommand {
       Panels.explanations()
           .values()
           .forEach(known -> terminal.print("%-24s %s".formatted(known.metric(), known.about())));
-      terminal.result(
-          new ObjectMapper().valueToTree(Map.of("metrics", Panels.explanations().keySet())));
+      terminal.result(object("metrics", Panels.explanations().keySet()));
       return ExitCode.OK;
     }
     if (limit < 1 || limit > 5000) {

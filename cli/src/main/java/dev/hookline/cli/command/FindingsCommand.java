@@ -80,7 +80,7 @@ public final class FindingsCommand extends InstallationCommand {
 
   private void print(Terminal terminal, JsonNode finding) {
     String detail = finding.get("detail").asText();
-    terminal.print(ControlCharacters.toOneLine(finding.get("text").asText()));
+    terminal.printLine(finding.get("text").asText());
     if (!detail.isEmpty()) {
       terminal.print("  " + ControlCharacters.toOneLine(detail));
     }

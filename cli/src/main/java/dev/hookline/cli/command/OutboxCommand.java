@@ -1,7 +1,8 @@
 package dev.hookline.cli.command;
 
+import static dev.hookline.importer.Payloads.object;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
@@ -85,9 +86,7 @@ public final class OutboxCommand {
       terminal.printLine(
           line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray()));
     }
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    result.putArray("messages").addAll(messages);
-    terminal.result(result);
+    terminal.result(object("messages", messages));
   }
 
   @Command(
@@ -153,7 +152,7 @@ public final class OutboxCommand {
     }
     Terminal terminal = context.terminal(options.json);
     terminal.print(count + " " + done);
-    terminal.result(JsonNodeFactory.instance.objectNode().put(done, count));
+    terminal.result(object(done, count));
   }
 
   private <T> T withOutbox(Options options, Function<OutboxAdmin, T> action) {

@@ -1,6 +1,7 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static dev.hookline.importer.Payloads.object;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
@@ -59,7 +60,7 @@ public final class PanelCommand extends InstallationCommand {
     panels.remove("findings"); // They have their own command.
     if (name == null) {
       list(terminal, panels.values());
-      terminal.result(new ObjectMapper().valueToTree(Map.of("panels", panels.keySet())));
+      terminal.result(object("panels", panels.keySet()));
       return ExitCode.OK;
     }
     Panel panel = panels.get(KnownNames.validate("panel", name, panels.keySet()));

@@ -2,8 +2,6 @@ package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
@@ -16,6 +14,7 @@ import dev.hookline.maintenance.rejects.RejectTable;
 import dev.hookline.maintenance.rejects.Replay;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -56,19 +55,16 @@ public final class RejectsCommand {
     RejectTable table =
         new RejectTable(options.installationOption.load(context).auditor(), terminal::log);
     List<RejectRow> rejects = table.find(filter);
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    ArrayNode list = result.putArray("rejects");
     terminal.printLine(
         rejects.isEmpty()
             ? "no open rejects"
             : line("id", "received", "reason", "event type", "identity"));
     for (RejectRow reject : rejects) {
-      list.add(reject.toJson());
       Instant received = reject.receivedAt().truncatedTo(ChronoUnit.SECONDS);
       terminal.printLine(
           line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
     }
-    terminal.result(result);
+    terminal.result(object("rejects", rejects.stream().map(RejectRow::toJson).toList()));
   }
 
   private static String line(Object... cells) {
@@ -118,9 +114,8 @@ public final class RejectsCommand {
     RejectFilter filter = selection.explicitFilter();
     Installation installation = options.installationOption.load(context);
     RejectTable table = new RejectTable(installation.requireWriter(), terminal::log);
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    ArrayNode replayed = result.putArray("replayed");
-    ArrayNode refused = result.putArray("refused");
+    List<String> replayed = new ArrayList<>();
+    List<String> refused = new ArrayList<>();
     try (Replay replay = new Replay(installation.kafka(), table)) {
       replay.run(
           filter,
@@ -130,7 +125,7 @@ public final class RejectsCommand {
           });
     }
     terminal.print(replayed.size() + " replayed, " + refused.size() + " refused");
-    terminal.result(result);
+    terminal.result(object("replayed", replayed, "refused", refused));
     return refused.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 

@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
@@ -63,14 +62,14 @@ public final class WhereCommand extends InstallationCommand {
     if (result.changes().isEmpty()) {
       printOtherMatches(result, terminal);
     }
-    result.changes().forEach(change -> print(terminal, line(change)));
+    result.changes().forEach(change -> terminal.printLine(line(change)));
     result.changes().stream()
         .map(SearchResult.Change::guess)
         .filter(Objects::nonNull)
         .distinct()
-        .forEach(guess -> print(terminal, "Why a guess? " + guess));
+        .forEach(guess -> terminal.printLine("Why a guess? " + guess));
     if (result.message() != null) {
-      print(terminal, result.message());
+      terminal.printLine(result.message());
     }
     if (result.truncated()) {
       terminal.log(
@@ -110,23 +109,19 @@ public final class WhereCommand extends InstallationCommand {
 
   private static void printOtherMatches(SearchResult result, Terminal terminal) {
     for (SearchResult.Issue issue : result.issues()) {
-      print(terminal, "issue %s \"%s\": %s".formatted(issue.key(), issue.title(), issue.status()));
+      terminal.printLine(
+          "issue %s \"%s\": %s".formatted(issue.key(), issue.title(), issue.status()));
     }
     for (SearchResult.Incident incident : result.incidents()) {
       String state = incident.resolvedAt() == null ? "open" : "resolved";
-      print(terminal, "incident %s \"%s\": %s".formatted(incident.name(), incident.title(), state));
+      terminal.printLine(
+          "incident %s \"%s\": %s".formatted(incident.name(), incident.title(), state));
     }
     for (SearchResult.Deployment deployment : result.deployments()) {
       String state = deployment.state() == null ? "no status" : deployment.state();
-      print(
-          terminal,
+      terminal.printLine(
           "deployment of %s to %s at %s: %s"
               .formatted(deployment.service(), deployment.environment(), deployment.at(), state));
     }
-  }
-
-  /** Prints one line, even if a title, a status or a service name has line breaks. */
-  private static void print(Terminal terminal, String line) {
-    terminal.print(ControlCharacters.toOneLine(line));
   }
 }

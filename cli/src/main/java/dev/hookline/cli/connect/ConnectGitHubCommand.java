@@ -6,10 +6,8 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Durations;
-import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.ApiException;
 import dev.hookline.provider.github.GitHubProvider;
 import java.io.IOException;
 import java.net.URI;
@@ -75,8 +73,6 @@ final class ConnectGitHubCommand extends InstallationCommand {
         new ConnectionStore.Key(org.orElse(owner.toLowerCase(Locale.ROOT)), GitHubProvider.NAME);
     try (Connection connection = Connection.open(context, installationOption, key)) {
       return connect(connection, timeout);
-    } catch (SettingException | ApiException e) {
-      throw HooklineException.error(e.getMessage(), e);
     }
   }
 

@@ -7,10 +7,8 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
-import dev.hookline.config.SettingException;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
 import java.io.IOException;
@@ -104,14 +102,9 @@ abstract class ConnectSecretCommand extends InstallationCommand {
    * next start.
    */
   private void validate(List<Secret> secrets) {
-    try {
-      var unused =
-          new OrganisationConfig(
-              Map.of(source, WebhookSecret.listOf(secrets.toArray(Secret[]::new))),
-              Optional.empty());
-    } catch (SettingException e) {
-      throw HooklineException.error(e.getMessage(), e);
-    }
+    var unused =
+        new OrganisationConfig(
+            Map.of(source, WebhookSecret.listOf(secrets.toArray(Secret[]::new))), Optional.empty());
   }
 
   @Command(
