@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The environment variables, directories and output streams of a command. Commands receive it in
- * their constructor, so that a test can replace them.
+ * The environment variables, directories and output streams of a command. Commands receive it from
+ * their factory, so that a test can replace them.
  *
  * @param environment the environment variables
  * @param root the checkout or the unpacked archive: holds the shipped {@code conf/}

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleQuery;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.status.WorkerProbe;
@@ -35,23 +35,14 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline alerts}. */
 @Command(
     name = "alerts",
-    description = "List the worker's rules, or test one without sending anything.",
-    mixinStandardHelpOptions = true)
-public final class AlertsCommand implements Runnable {
-  private final CliContext context;
-
-  @Mixin private InstallationOption listed = new InstallationOption();
-
-  AlertsCommand(CliContext context) {
-    this.context = context;
-  }
+    description = "List the worker's rules, or test one without sending anything.")
+public final class AlertsCommand extends InstallationCommand {
 
   /** Prints the state of each rule. It asks the worker, whose variables may differ from ours. */
   @Override
-  public void run() {
+  public Integer call() {
     URI worker =
-        listed
-            .load(context)
+        loadInstallation()
             .worker()
             .orElseThrow(
                 () -> HooklineException.error("the installation has no worker; set its 'worker'"));
@@ -68,6 +59,7 @@ public final class AlertsCommand implements Runnable {
                   rule.path("state").asText(),
                   rule.path("detail").asText()));
     }
+    return ExitCode.OK;
   }
 
   @Command(

@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -49,10 +48,6 @@ public final class AuditCommand extends InstallationCommand {
       description =
           "Only the records of the last 90min, 6h or 2d, or since 2026-03-02 (UTC) or 2026-03-02T14:00:00Z.")
   private @Nullable String since;
-
-  AuditCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -4,7 +4,6 @@ import static dev.hookline.importer.Payloads.object;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
@@ -36,10 +35,6 @@ public final class BackupCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
-
-  BackupCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

@@ -6,7 +6,10 @@ import java.lang.reflect.InvocationTargetException;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Creates commands through the constructor that takes {@link CliContext}. */
+/**
+ * Creates commands. An {@link InstallationCommand} gets the {@link CliContext} in a field, and any
+ * other command through its constructor.
+ */
 public final class CommandFactory implements IFactory {
 
   private final IFactory defaultFactory = CommandLine.defaultFactory();
@@ -23,7 +26,11 @@ public final class CommandFactory implements IFactory {
     try {
       constructor = type.getDeclaredConstructor(CliContext.class);
     } catch (NoSuchMethodException e) {
-      return defaultFactory.create(type);
+      K created = defaultFactory.create(type);
+      if (created instanceof InstallationCommand command) {
+        command.context = context;
+      }
+      return created;
     }
     constructor.setAccessible(true);
     try {

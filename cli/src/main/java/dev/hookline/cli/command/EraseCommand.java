@@ -2,7 +2,6 @@ package dev.hookline.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -63,10 +62,6 @@ public final class EraseCommand extends InstallationCommand {
       description =
           "Print one JSON object: strings, accounts, remainders, remainders_truncated, rows{}, erased.")
   private boolean json;
-
-  EraseCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

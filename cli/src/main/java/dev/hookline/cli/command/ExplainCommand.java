@@ -2,7 +2,6 @@ package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
@@ -50,10 +49,6 @@ public final class ExplainCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
-
-  ExplainCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

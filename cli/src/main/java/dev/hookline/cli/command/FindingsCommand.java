@@ -4,7 +4,6 @@ import static dev.hookline.cli.CliContext.COMMAND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ControlCharacters;
@@ -43,10 +42,6 @@ public final class FindingsCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
-
-  FindingsCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

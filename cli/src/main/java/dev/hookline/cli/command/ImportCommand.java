@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -87,10 +86,6 @@ public final class ImportCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
-
-  ImportCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

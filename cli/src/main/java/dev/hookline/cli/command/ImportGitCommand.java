@@ -57,10 +57,6 @@ public final class ImportGitCommand extends InstallationCommand {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  ImportGitCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Terminal terminal = context.terminal(json);

@@ -10,13 +10,10 @@ import picocli.CommandLine.Mixin;
 @Command(mixinStandardHelpOptions = true)
 public abstract class InstallationCommand implements Callable<Integer> {
 
-  protected final CliContext context;
+  /** {@link CommandFactory} sets it, before picocli sets the options. */
+  protected CliContext context;
 
   @Mixin protected InstallationOption installationOption;
-
-  protected InstallationCommand(CliContext context) {
-    this.context = context;
-  }
 
   /** Loads the installation, as {@link InstallationOption#load} describes. */
   protected Installation loadInstallation() {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.reports.api.ReadOperation;
@@ -37,10 +36,6 @@ import picocli.CommandLine.Spec;
 public final class McpCommand extends InstallationCommand {
 
   @Spec private CommandSpec command;
-
-  McpCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

@@ -2,7 +2,6 @@ package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -32,10 +31,6 @@ public final class MigrateCommand extends InstallationCommand {
       paramLabel = "SECONDS",
       description = "How long to wait for ClickHouse and Kafka to respond. Default: 0.")
   private long wait;
-
-  MigrateCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

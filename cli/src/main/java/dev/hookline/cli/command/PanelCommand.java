@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import static dev.hookline.importer.Payloads.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
@@ -48,10 +47,6 @@ public final class PanelCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
-
-  PanelCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

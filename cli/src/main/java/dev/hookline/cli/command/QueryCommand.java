@@ -1,6 +1,5 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -40,10 +39,6 @@ public final class QueryCommand extends InstallationCommand {
       names = "--payloads",
       description = "Run it as the auditor, who also reads v_events_with_payloads.")
   private boolean withPayloads;
-
-  QueryCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

@@ -1,7 +1,6 @@
 package dev.hookline.cli.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -41,10 +40,6 @@ public final class RebuildCommand extends InstallationCommand {
       paramLabel = "SECONDS",
       description = "How long to wait for the job to catch up. Default: ${DEFAULT-VALUE}.")
   private long wait = 120;
-
-  RebuildCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

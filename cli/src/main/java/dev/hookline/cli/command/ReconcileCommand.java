@@ -1,6 +1,5 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -45,10 +44,6 @@ public final class ReconcileCommand extends InstallationCommand {
       description =
           "Repositories with hooks of their own. Default: all, if there is no other hook.")
   private List<String> repositories = new ArrayList<>();
-
-  ReconcileCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

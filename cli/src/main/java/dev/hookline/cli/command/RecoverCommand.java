@@ -3,7 +3,6 @@ package dev.hookline.cli.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
@@ -69,10 +68,6 @@ public final class RecoverCommand extends InstallationCommand {
       description =
           "Print one JSON object: backup, removed_duplicates, missing_from, missing_until, audit{}.")
   private boolean json;
-
-  RecoverCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws InterruptedException {

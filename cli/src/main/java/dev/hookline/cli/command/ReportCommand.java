@@ -1,6 +1,5 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -34,10 +33,6 @@ public final class ReportCommand extends InstallationCommand {
       defaultValue = "report.html",
       description = "The file to write. Default: ${DEFAULT-VALUE}.")
   private Path out;
-
-  ReportCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

@@ -31,10 +31,6 @@ public final class StatusCommand extends InstallationCommand {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  StatusCommand(CliContext context) {
-    super(context);
-  }
-
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(json);

@@ -1,7 +1,6 @@
 package dev.hookline.cli.command;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -50,10 +49,6 @@ public final class WhereCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
-
-  WhereCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() {

@@ -1,14 +1,12 @@
 package dev.hookline.cli.connect;
 
-import dev.hookline.cli.CliContext;
 import picocli.CommandLine.Command;
 
 /** {@code hookline connect flux}. */
 @Command(name = "flux", description = "Generate the secret and the manifests for Flux.")
 final class ConnectFluxCommand extends ConnectSecretCommand {
-  ConnectFluxCommand(CliContext context) {
+  ConnectFluxCommand() {
     super(
-        context,
         "flux",
         """
         Set env and eventSources, and apply this in each cluster (docs/connect/flux.md).

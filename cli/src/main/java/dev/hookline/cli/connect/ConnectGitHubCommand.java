@@ -1,6 +1,5 @@
 package dev.hookline.cli.connect;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -61,10 +60,6 @@ final class ConnectGitHubCommand extends InstallationCommand {
       defaultValue = "10min",
       description = "The timeout of each step. Default: ${DEFAULT-VALUE}.")
   private String wait;
-
-  ConnectGitHubCommand(CliContext context) {
-    super(context);
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

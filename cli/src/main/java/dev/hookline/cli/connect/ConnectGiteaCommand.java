@@ -3,7 +3,6 @@ package dev.hookline.cli.connect;
 import static dev.hookline.importer.Payloads.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
@@ -29,9 +28,8 @@ final class ConnectGiteaCommand extends ConnectSecretCommand {
           "Gitea's address. With a token in HOOKLINE_GITEA_TOKEN, the worker fetches the commits that a push leaves out.")
   private Optional<URI> server = Optional.empty();
 
-  ConnectGiteaCommand(CliContext context) {
+  ConnectGiteaCommand() {
     super(
-        context,
         GiteaProvider.NAME,
         """
         In your organisation at Gitea or Forgejo, open Settings > Webhooks > Add Webhook > Gitea.

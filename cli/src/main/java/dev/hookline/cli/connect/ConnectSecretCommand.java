@@ -3,7 +3,6 @@ package dev.hookline.cli.connect;
 import static dev.hookline.importer.Payloads.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
@@ -38,8 +37,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   private Optional<String> url = Optional.empty();
 
   /** The instructions have the placeholders {url}, {org} and {secret}. */
-  ConnectSecretCommand(CliContext context, String source, String instructions) {
-    super(context);
+  ConnectSecretCommand(String source, String instructions) {
     this.source = source;
     this.instructions = instructions;
   }
@@ -112,9 +110,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
       description =
           "Generate the token of a GitLab webhook. With HOOKLINE_GITLAB_TOKEN, also import and reconcile.")
   static final class GitLab extends ConnectSecretCommand {
-    GitLab(CliContext context) {
+    GitLab() {
       super(
-          context,
           "gitlab",
           """
           In your GitLab group or project, open Settings > Webhooks > Add new webhook.
@@ -142,9 +139,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Command(name = "jira", description = "Generate the secret of a Jira webhook.")
   static final class Jira extends ConnectSecretCommand {
-    Jira(CliContext context) {
+    Jira() {
       super(
-          context,
           "jira",
           """
           As an administrator of Jira, open System > WebHooks > Create.
@@ -159,9 +155,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Command(name = "alertmanager", description = "Generate a token for Alertmanager or Grafana.")
   static final class Alertmanager extends ConnectSecretCommand {
-    Alertmanager(CliContext context) {
+    Alertmanager() {
       super(
-          context,
           "alertmanager",
           """
           In alertmanager.yml, add this to each receiver that pages for production. Then reload.
@@ -185,9 +180,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
         description = "Read the secret of a subscription from the terminal or from stdin.")
     private String secret = "";
 
-    PagerDuty(CliContext context) {
+    PagerDuty() {
       super(
-          context,
           "pagerduty",
           """
           For each subscription, open Integrations > Generic Webhooks (v3) > New Webhook in PagerDuty.
@@ -223,9 +217,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Command(name = "api", description = "Generate a token for the deployment and incident API.")
   static final class Api extends ConnectSecretCommand {
-    Api(CliContext context) {
+    Api() {
       super(
-          context,
           "api",
           """
           Keep this token as a secret of your pipeline: {secret}
@@ -239,9 +232,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Command(name = "git", description = "Generate the secret that signs 'hookline import git'.")
   static final class Git extends ConnectSecretCommand {
-    Git(CliContext context) {
+    Git() {
       super(
-          context,
           "git",
           """
           Import a clone: hookline import git DIR --org {org}
