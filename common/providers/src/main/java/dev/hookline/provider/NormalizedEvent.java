@@ -47,19 +47,7 @@ public record NormalizedEvent(
       String contentHash,
       String topicId,
       int kafkaPartition,
-      long kafkaOffset) {
-    /** Creates a receipt without the topic's id. */
-    public Receipt(
-        String eventType,
-        String deliveryId,
-        String hookId,
-        Instant receivedAt,
-        String contentHash,
-        int kafkaPartition,
-        long kafkaOffset) {
-      this(eventType, deliveryId, hookId, receivedAt, contentHash, "", kafkaPartition, kafkaOffset);
-    }
-  }
+      long kafkaOffset) {}
 
   /**
    * The action, its repository, actor and entity: columns action, repo_id, repo_name, actor_id,

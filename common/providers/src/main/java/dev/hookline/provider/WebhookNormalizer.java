@@ -128,6 +128,7 @@ public final class WebhookNormalizer implements Normalizer {
         Text.clean(record.hookId()),
         record.receivedAt(),
         record.contentHash(),
+        /* topicId= */ "",
         partition,
         offset);
   }

@@ -93,6 +93,7 @@ public final class PartialJobs {
             header.apply(Headers.HOOK_ID),
             Instant.ofEpochMilli(record.timestamp()),
             header.apply(Headers.CONTENT_HASH),
+            /* topicId= */ "",
             record.partition(),
             record.offset());
     return new NormalizedEvent(

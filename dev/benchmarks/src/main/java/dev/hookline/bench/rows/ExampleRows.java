@@ -76,6 +76,7 @@ public final class ExampleRows {
             receipt.hookId(),
             receivedAt,
             receipt.contentHash(),
+            /* topicId= */ "",
             0,
             number),
         example.subject(),
