@@ -11,4 +11,10 @@ import java.util.Optional;
  * @param time the event time; empty if the payload has none
  * @param credit the metric counts; they apply only if the time is valid
  */
-public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {}
+public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
+
+  /** Returns an event that has a time, but no subject and no counts. */
+  public static ExtractedEvent at(Optional<Instant> time) {
+    return new ExtractedEvent(new Subject("", 0, "", Actor.NONE, ""), time, Credit.NOTHING);
+  }
+}

@@ -2,13 +2,10 @@ package dev.hookline.provider.api;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
-import dev.hookline.provider.Actor;
 import dev.hookline.provider.BearerTokenProvider;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.NormalizedEvent.Credit;
-import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -53,8 +50,7 @@ public final class ApiProvider extends BearerTokenProvider {
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return new ExtractedEvent(
-        new Subject("", 0, "", Actor.NONE, ""), Reports.time(eventType, fields), Credit.NOTHING);
+    return ExtractedEvent.at(Reports.time(eventType, fields));
   }
 
   @Override

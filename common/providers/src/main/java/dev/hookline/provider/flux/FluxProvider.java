@@ -5,17 +5,14 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Reconciliations;
-import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
-import dev.hookline.provider.NormalizedEvent.Credit;
-import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
@@ -30,8 +27,8 @@ import java.util.Optional;
  * type is the body's {@code reason}. Flux sends no id and retries with the same bytes, so the event
  * id is a hash of type and body.
  */
-public final class FluxProvider implements Provider {
-  private static final HubSignature SIGNATURE = new HubSignature("X-Signature");
+public final class FluxProvider extends HubSignatureProvider {
+
   private static final String REQUEST_ID = "X-Request-Id";
   private static final String REASON = "reason";
 
@@ -42,14 +39,13 @@ public final class FluxProvider implements Provider {
 
   @Override
   public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE
-        .validateHeader(headers)
+    return super.validateSignatureHeaders(headers, receivedAt)
         .map(error -> error + "; Flux's Provider needs the type generic-hmac");
   }
 
   @Override
-  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
-    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  protected String signatureHeader() {
+    return "X-Signature";
   }
 
   /** Also accepts a body without a reason, so that the job stores it as a reject. */
@@ -91,8 +87,7 @@ public final class FluxProvider implements Provider {
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return new ExtractedEvent(
-        new Subject("", 0, "", Actor.NONE, ""), fields.time("timestamp"), Credit.NOTHING);
+    return ExtractedEvent.at(fields.time("timestamp"));
   }
 
   @Override
@@ -103,6 +98,6 @@ public final class FluxProvider implements Provider {
   @Override
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     String signature = HubSignature.sign(webhook.body(), secret);
-    return Map.of(SIGNATURE.header(), signature, REQUEST_ID, webhook.deliveryId());
+    return Map.of(signatureHeader(), signature, REQUEST_ID, webhook.deliveryId());
   }
 }

@@ -7,23 +7,21 @@ import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Provider;
-import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** The events of {@code hookline import git}. The event id is a hash of type and body. */
-public final class GitProvider implements Provider {
+public final class GitProvider extends HubSignatureProvider {
   /** The provider's name. */
   public static final String NAME = "git";
 
@@ -35,21 +33,10 @@ public final class GitProvider implements Provider {
 
   private static final String TYPE = "type";
   private static final String DELIVERY = "X-Request-Id";
-  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
 
   @Override
   public String name() {
     return NAME;
-  }
-
-  @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.validateHeader(headers);
-  }
-
-  @Override
-  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
-    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
   }
 
   @Override
@@ -97,7 +84,7 @@ public final class GitProvider implements Provider {
     return Map.of(
         DELIVERY,
         webhook.deliveryId(),
-        SIGNATURE.header(),
+        signatureHeader(),
         HubSignature.sign(webhook.body(), secret));
   }
 }

@@ -6,17 +6,15 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Provider;
-import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.github.GitHubPayloads;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +26,7 @@ import java.util.Optional;
  * <p>Each webhook and each replay has a delivery id of its own, so the event id is a hash of type
  * and body.
  */
-public final class GiteaProvider implements Provider {
+public final class GiteaProvider extends HubSignatureProvider {
   /** The provider's name. */
   public static final String NAME = "gitea";
 
@@ -36,21 +34,10 @@ public final class GiteaProvider implements Provider {
   public static final String EVENT = "X-Gitea-Event";
 
   private static final String DELIVERY = "X-Gitea-Delivery";
-  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
 
   @Override
   public String name() {
     return NAME;
-  }
-
-  @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.validateHeader(headers);
-  }
-
-  @Override
-  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
-    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
   }
 
   @Override
@@ -106,7 +93,7 @@ public final class GiteaProvider implements Provider {
         webhook.eventType(),
         DELIVERY,
         webhook.deliveryId(),
-        SIGNATURE.header(),
+        signatureHeader(),
         HubSignature.sign(webhook.body(), secret));
   }
 }

@@ -5,6 +5,7 @@ import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.json.Fields;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /** Reads GitHub's account objects: id, login and type. */
 final class GitHubAccounts {
@@ -38,10 +39,7 @@ final class GitHubAccounts {
 
   private static Actor ofObject(Fields fields, String account) {
     String login = fields.string(account + ".login");
-    String id =
-        fields.number(account + ".id").isPresent()
-            ? Long.toString(fields.number(account + ".id").getAsLong())
-            : "";
+    String id = Objects.toString(fields.numberOrNull(account + ".id"), "");
     if (login.toLowerCase(Locale.ROOT).equals(GHOST_LOGIN) || (id.isEmpty() && login.isEmpty())) {
       return new Actor(id, login, ActorKind.GHOST);
     }

@@ -7,15 +7,13 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Provider;
-import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +24,7 @@ import java.util.Optional;
  * delivery's GUID is the event id: a redelivery keeps it, and two webhooks that send the same event
  * share it.
  */
-public final class GitHubProvider implements Provider {
+public final class GitHubProvider extends HubSignatureProvider {
   /** The provider's name. */
   public static final String NAME = "github";
 
@@ -34,21 +32,9 @@ public final class GitHubProvider implements Provider {
   static final String DELIVERY = "X-GitHub-Delivery";
   static final String HOOK_ID = "X-GitHub-Hook-ID";
 
-  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
-
   @Override
   public String name() {
     return NAME;
-  }
-
-  @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.validateHeader(headers);
-  }
-
-  @Override
-  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
-    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
   }
 
   @Override
@@ -104,7 +90,7 @@ public final class GitHubProvider implements Provider {
     headers.put(EVENT, webhook.eventType());
     headers.put(DELIVERY, webhook.deliveryId());
     headers.put(HOOK_ID, webhook.hookId());
-    headers.put(SIGNATURE.header(), HubSignature.sign(webhook.body(), secret));
+    headers.put(signatureHeader(), HubSignature.sign(webhook.body(), secret));
     return headers;
   }
 

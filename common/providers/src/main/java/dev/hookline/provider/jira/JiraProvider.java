@@ -8,16 +8,14 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Provider;
-import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.JsonValue;
 import dev.hookline.provider.json.PathTree;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,7 @@ import java.util.Optional;
  * webhookEvent}. Each webhook has its own identifier for an event, and Data Center sends none. So
  * the event id is a hash of type and body.
  */
-public final class JiraProvider implements Provider {
+public final class JiraProvider extends HubSignatureProvider {
   /** The provider's name. */
   public static final String NAME = "jira";
 
@@ -41,7 +39,6 @@ public final class JiraProvider implements Provider {
   static final String POST_FUNCTION = "post_function";
 
   private static final PathTree TRANSITION = PathTree.of(List.of("transition"));
-  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature");
 
   @Override
   public String name() {
@@ -49,13 +46,8 @@ public final class JiraProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.validateHeader(headers);
-  }
-
-  @Override
-  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
-    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  protected String signatureHeader() {
+    return "X-Hub-Signature";
   }
 
   @Override
@@ -118,7 +110,7 @@ public final class JiraProvider implements Provider {
     if (!webhook.deliveryId().isEmpty()) {
       headers.put(IDENTIFIER, webhook.deliveryId());
     }
-    headers.put(SIGNATURE.header(), HubSignature.sign(webhook.body(), secret));
+    headers.put(signatureHeader(), HubSignature.sign(webhook.body(), secret));
     return headers;
   }
 }

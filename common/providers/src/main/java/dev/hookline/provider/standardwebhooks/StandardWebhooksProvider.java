@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
-import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
-import dev.hookline.provider.NormalizedEvent.Credit;
-import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
@@ -142,10 +139,7 @@ public final class StandardWebhooksProvider implements Provider {
   /** Extracts only the time, because each sender defines its own {@code data}. */
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return new ExtractedEvent(
-        new Subject("", 0, "", Actor.NONE, ""),
-        Timestamps.read(fields, TIME_FIELD, ChronoUnit.SECONDS),
-        Credit.NOTHING);
+    return ExtractedEvent.at(Timestamps.read(fields, TIME_FIELD, ChronoUnit.SECONDS));
   }
 
   @Override
