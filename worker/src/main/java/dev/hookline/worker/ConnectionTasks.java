@@ -1,8 +1,8 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.Importer;
@@ -86,7 +86,7 @@ final class ConnectionTasks implements PeriodicTask {
   private Running start(ConnectionStore.Key key) {
     Instant writtenAt = store.writtenAt(key);
     if (key.source().equals(GiteaProvider.NAME)) {
-      return new Running(writtenAt, GiteaCommitsTask.start(config, store, key));
+      return new Running(writtenAt, startGitea(key));
     }
     ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
     if (key.source().equals(GitLabProvider.NAME)) {
@@ -96,23 +96,18 @@ final class ConnectionTasks implements PeriodicTask {
     List<TaskRunner> runners = new ArrayList<>();
     runners.add(
         new TaskRunner(
-            "import-" + key.org(),
-            () -> importTask(key, webhook),
-            ImportTask.POLL_INTERVAL,
-            Duration.ZERO));
+            "import-" + key.org(), () -> importTask(key, webhook), ImportTask.POLL_INTERVAL));
     runners.add(
         new TaskRunner(
             "parents-" + key.org(),
-            () -> new ParentsTask(config, key.org(), github, webhook.secrets().get(0)),
-            ParentsTask.INTERVAL,
-            Duration.ZERO));
+            () -> ParentsTask.ofGitHub(config, key.org(), github, webhook.secrets().get(0)),
+            ParentsTask.GITHUB_INTERVAL));
     if (webhook.url().isPresent()) {
       runners.add(
           new TaskRunner(
               "reconcile-" + key.org(),
               () -> ReconcileTask.ofGitHub(config, key.org(), github, List.of()),
-              config.reconcile().interval(),
-              Duration.ZERO));
+              config.reconcile().interval()));
     }
     return new Running(writtenAt, runners);
   }
@@ -131,8 +126,7 @@ final class ConnectionTasks implements PeriodicTask {
               "import-gitlab-" + key.org(),
               () ->
                   new ExclusiveTask(lock, config.reconcile().interval(), importTask(key, webhook)),
-              ImportTask.POLL_INTERVAL,
-              Duration.ZERO));
+              ImportTask.POLL_INTERVAL));
     }
     if (gitlab.isPresent() && webhook.url().isPresent()) {
       runners.add(
@@ -144,17 +138,28 @@ final class ConnectionTasks implements PeriodicTask {
                       config.reconcile().interval(),
                       ReconcileTask.ofGitLab(
                           config, key.org(), gitlab.get(), webhook.secrets().get(0), job)),
-              config.reconcile().interval(),
-              Duration.ZERO));
+              config.reconcile().interval()));
     }
     return runners;
   }
 
+  /** A Gitea that was connected without an access token has no task. */
+  private List<TaskRunner> startGitea(ConnectionStore.Key key) {
+    Optional<ApiConfig.Gitea> gitea = store.read(key, "api", ApiConfig.Gitea.class);
+    if (gitea.isEmpty()) {
+      return List.of();
+    }
+    Secret secret = store.webhook(key).orElseThrow().secrets().get(0);
+    return List.of(
+        new TaskRunner(
+            "commits-gitea-" + key.org(),
+            () -> ParentsTask.ofGitea(config, key.org(), gitea.get(), secret),
+            ParentsTask.GITEA_INTERVAL));
+  }
+
   private PeriodicTask importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
     ClickHouseClient writer = config.requireWriter();
-    GatewaySender gateway =
-        new GatewaySender(
-            config.imports().gateway(), webhook.secrets().get(0), Sleeper.SYSTEM, LOG::info);
+    GatewaySender gateway = config.gatewaySender(webhook.secrets().get(0), LOG);
     Importer importer =
         new Importer(
             key.org(), writer, gateway, store.file(key, "journal"), LOG::warn, progressLog());

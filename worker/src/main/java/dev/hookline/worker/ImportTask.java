@@ -113,7 +113,7 @@ final class ImportTask implements PeriodicTask {
   private ImportPlan planGitHub() {
     ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
     GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
-    return GitHubImport.plan(api, List.of(), Instant.EPOCH);
+    return GitHubImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
   }
 
   private ImportPlan planGitLab() {

@@ -2,41 +2,57 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
-import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.GiteaApi;
+import dev.hookline.importer.gitea.CommitFetcher;
 import dev.hookline.importer.github.ParentFetcher;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Fetches the real parents of commits where a link rests on a guess, for one organisation. */
-final class ParentsTask implements PeriodicTask {
+/**
+ * Fetches commits with their real parents, for one organisation.
+ *
+ * @param fetch runs one round
+ * @param problems returns a message for each repository that cannot be read
+ */
+record ParentsTask(Runnable fetch, Supplier<List<String>> problems) implements PeriodicTask {
 
   /** With about 50 requests in a round, the task uses an eighth of a token's 5,000 an hour. */
-  static final Duration INTERVAL = Duration.ofMinutes(5);
+  static final Duration GITHUB_INTERVAL = Duration.ofMinutes(5);
+
+  static final Duration GITEA_INTERVAL = Duration.ofSeconds(30);
 
   private static final Logger LOG = LoggerFactory.getLogger(ParentsTask.class);
 
-  private final ParentFetcher fetcher;
+  /** Fetches the commits where a link rests on a guess. */
+  static ParentsTask ofGitHub(
+      WorkerConfig config, String org, ApiConfig.GitHub github, Secret secret) {
+    GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+    ParentFetcher fetcher =
+        new ParentFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+    return new ParentsTask(fetcher::run, fetcher::problems);
+  }
 
-  ParentsTask(WorkerConfig config, String org, ApiConfig.GitHub github, Secret webhookSecret) {
-    fetcher =
-        new ParentFetcher(
-            new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info),
-            org,
-            config.requireWriter(),
-            new GatewaySender(
-                config.imports().gateway(), webhookSecret, Sleeper.SYSTEM, LOG::info));
+  /** Fetches the commits that Gitea's pushes leave out. */
+  static ParentsTask ofGitea(
+      WorkerConfig config, String org, ApiConfig.Gitea gitea, Secret secret) {
+    GiteaApi api = new GiteaApi(gitea, Sleeper.SYSTEM, LOG::info);
+    CommitFetcher fetcher =
+        new CommitFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+    return new ParentsTask(fetcher::run, fetcher::problems);
   }
 
   @Override
   public void runOnce() {
-    fetcher.run();
+    fetch.run();
   }
 
   @Override
   public String warning() {
-    return fetcher.problems().stream().findFirst().orElse("");
+    return problems.get().stream().findFirst().orElse("");
   }
 }

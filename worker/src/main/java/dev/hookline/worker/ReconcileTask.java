@@ -48,8 +48,7 @@ final class ReconcileTask implements PeriodicTask {
       WorkerConfig config, String org, ApiConfig.GitLab gitlab, Secret secret, JobWait job) {
     GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
     ClickHouseClient writer = config.requireWriter();
-    GatewaySender gateway =
-        new GatewaySender(config.imports().gateway(), secret, Sleeper.SYSTEM, LOG::info);
+    GatewaySender gateway = config.gatewaySender(secret, LOG);
     return new ReconcileTask(
         org, () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job));
   }

@@ -34,6 +34,11 @@ public final class TaskRunner implements AutoCloseable {
   private volatile TaskStatus status;
   private @Nullable PeriodicTask task;
 
+  /** Starts the thread of a task that {@link #close} interrupts at once. */
+  TaskRunner(String name, Supplier<PeriodicTask> factory, Duration interval) {
+    this(name, factory, interval, Duration.ZERO);
+  }
+
   /**
    * Starts the thread.
    *

@@ -142,8 +142,8 @@ public final class Worker implements AutoCloseable {
             secret ->
                 start(
                     "parents",
-                    () -> new ParentsTask(config, org, github, secret),
-                    ParentsTask.INTERVAL),
+                    () -> ParentsTask.ofGitHub(config, org, github, secret),
+                    ParentsTask.GITHUB_INTERVAL),
             () -> reportOff("parents", "imports.secret is not set"));
   }
 
@@ -191,7 +191,7 @@ public final class Worker implements AutoCloseable {
   }
 
   private void start(String name, Supplier<PeriodicTask> factory, Duration interval) {
-    runners.add(new TaskRunner(name, factory, interval, Duration.ZERO));
+    runners.add(new TaskRunner(name, factory, interval));
   }
 
   private List<TaskStatus> tasks() {

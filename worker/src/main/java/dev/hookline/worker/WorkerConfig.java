@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
@@ -12,6 +13,7 @@ import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
+import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.slf4j.Logger;
 
 /**
  * The worker's settings, described in docs/reference/configuration.md.
@@ -135,6 +138,11 @@ public record WorkerConfig(
             () ->
                 HooklineException.error(
                     "clickhouse.writerPassword is not set, and this task writes; set it in the worker's settings"));
+  }
+
+  /** Returns a sender to the gateway of the imports. It logs each retry. */
+  GatewaySender gatewaySender(Secret webhookSecret, Logger log) {
+    return new GatewaySender(imports.gateway(), webhookSecret, Sleeper.SYSTEM, log::info);
   }
 
   /** Loads the API settings. Without their file, no token is configured. */

@@ -1,7 +1,5 @@
 package dev.hookline.importer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.facts.catalog.Catalog;
@@ -48,15 +46,7 @@ public final class MissingEvents {
     String json = payload.toString();
     EventKey key = keyOf(eventType, json);
     if (known.add(key)) {
-      gateway.accept(
-          new OutgoingDelivery(
-              keys.source(),
-              org,
-              eventType,
-              key.eventId(),
-              "import",
-              "application/json",
-              json.getBytes(UTF_8)));
+      gateway.accept(OutgoingDelivery.imported(keys.source(), org, eventType, key.eventId(), json));
       sent++;
     }
   }

@@ -56,7 +56,8 @@ class ImportBudgetTest {
       RecordedApi api = new RecordedApi(server, object("repos", listed), this::repository);
       server.fault = api;
       ImportPlan plan =
-          GitHubImport.plan(server.client(System.out::println), List.of(), Instant.EPOCH);
+          GitHubImport.plan(
+              server.client(System.out::println), List.of(), Instant.EPOCH, /* jobs= */ false);
       List<ImportPlan.Step> dora =
           plan.steps().stream()
               .takeWhile(step -> !step.name().startsWith("review comments"))

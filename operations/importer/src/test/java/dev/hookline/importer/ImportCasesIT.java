@@ -139,7 +139,8 @@ class ImportCasesIT {
             api,
             System.out::println),
         Stream.ofNullable(options.get("--repos")).toList(),
-        Instant.parse(options.getOrDefault("--since", "2000-01-01") + "T00:00:00Z"));
+        Instant.parse(options.getOrDefault("--since", "2000-01-01") + "T00:00:00Z"),
+        /* jobs= */ false);
   }
 
   /** The history is imported at once, and in four parts as it happens. */
@@ -186,7 +187,9 @@ class ImportCasesIT {
   }
 
   private static void importAll(FakeApiServer api, String org) throws IOException {
-    ImportPlan plan = GitHubImport.plan(api.client(System.out::println), List.of(), Instant.EPOCH);
+    ImportPlan plan =
+        GitHubImport.plan(
+            api.client(System.out::println), List.of(), Instant.EPOCH, /* jobs= */ false);
     assertThat(tables.runImport(org, plan, directory, any -> {}).skipped()).isEmpty();
   }
 }

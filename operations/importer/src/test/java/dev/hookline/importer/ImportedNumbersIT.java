@@ -84,7 +84,8 @@ class ImportedNumbersIT {
             });
     if (home != null) {
       // A membership starts at its receipt, which a gateway cannot backdate. So import the teams.
-      ImportPlan all = GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH);
+      ImportPlan all =
+          GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ false);
       ImportPlan teams =
           new ImportPlan(
               all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1), all.ping());

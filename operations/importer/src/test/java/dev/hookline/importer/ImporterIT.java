@@ -200,7 +200,7 @@ class ImporterIT extends SmallOrganisation {
     changed.close(ada, daysAgo(5));
     shop.issue(ada, daysAgo(30), "Bug");
 
-    run(GitHubImport.plan(api.client(line -> {}), List.of("shop"), daysAgo(10)));
+    run(GitHubImport.plan(api.client(line -> {}), List.of("shop"), daysAgo(10), /* jobs= */ false));
 
     assertThat(kinds())
         .containsExactly(

@@ -71,7 +71,7 @@ public abstract class SmallOrganisation {
   }
 
   protected ImportPlan plan() {
-    return GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH);
+    return GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ false);
   }
 
   protected Importer.Result run(ImportPlan plan) throws IOException {

@@ -4,6 +4,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Providers;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,6 +28,19 @@ public record OutgoingDelivery(
     String hookId,
     String contentType,
     byte[] body) {
+
+  /** Creates the delivery of an event that was read from a provider's API. */
+  public static OutgoingDelivery imported(
+      String source, String org, String eventType, String eventId, String json) {
+    return new OutgoingDelivery(
+        source,
+        org,
+        eventType,
+        eventId,
+        "import",
+        "application/json",
+        json.getBytes(StandardCharsets.UTF_8));
+  }
 
   /** Returns the identity that the gateway gives to this delivery. */
   public EventIdentity identity() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -86,12 +87,12 @@ final class ApiClient {
   }
 
   ApiResponse get(String path, Predicate<JsonNode> isExpected) {
-    return send("GET", path, failures -> "", isExpected);
+    return send("GET", path, failures -> "", (body, failures) -> isExpected.test(body));
   }
 
   /** Sends a POST without a body. */
   ApiResponse post(String path, Predicate<JsonNode> isExpected) {
-    return send("POST", path, failures -> "", isExpected);
+    return send("POST", path, failures -> "", (body, failures) -> isExpected.test(body));
   }
 
   /**
@@ -122,9 +123,13 @@ final class ApiClient {
    *
    * @param body computes the body from the number of failed attempts, so that a retry can request
    *     less
+   * @param isExpected tests the body of a 2xx, given the number of failed attempts
    */
   ApiResponse send(
-      String method, String path, IntFunction<String> body, Predicate<JsonNode> isExpected) {
+      String method,
+      String path,
+      IntFunction<String> body,
+      BiPredicate<JsonNode, Integer> isExpected) {
     URI address = address(path);
     String problem = "";
     int failures = 0;
@@ -134,7 +139,7 @@ final class ApiClient {
       Optional<Duration> retryAfter = response.retryAfter(now());
       limitedUntil = retryAfter.map(now()::plus).orElse(Instant.MIN);
       Optional<String> location = response.header("location");
-      if (response.status() / 100 == 2 && isExpected.test(response.body())) {
+      if (response.status() / 100 == 2 && isExpected.test(response.body(), failures)) {
         return response;
       }
       problem = address.resolve(address.getRawPath()) + " " + response.problem();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -194,21 +194,14 @@ public final class GitHubApi {
    * @return the response; each of its {@code errors} has the path of a field that is null
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
-    AtomicInteger failureCount = new AtomicInteger();
-    return client
-        .send(
-            "POST",
-            enterpriseServer ? "/../graphql" : "/graphql",
-            failures -> {
-              failureCount.set(failures);
-              return request.apply(failures);
-            },
-            body ->
-                body.at(pointer).isContainerNode()
-                    && body.path("errors")
-                        .valueStream()
-                        .allMatch(error -> isAcceptable(error, failureCount.get())))
-        .body();
+    String path = enterpriseServer ? "/../graphql" : "/graphql";
+    BiPredicate<JsonNode, Integer> isFinal =
+        (body, failures) ->
+            body.at(pointer).isContainerNode()
+                && body.path("errors")
+                    .valueStream()
+                    .allMatch(error -> isAcceptable(error, failures));
+    return client.send("POST", path, request, isFinal).body();
   }
 
   private static boolean isAcceptable(JsonNode error, int failures) {

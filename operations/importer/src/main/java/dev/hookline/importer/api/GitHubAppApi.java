@@ -42,7 +42,8 @@ public final class GitHubAppApi {
   public void setWebhook(String url, Secret secret) {
     String body =
         Payloads.object("url", url, "content_type", "json", "secret", secret.reveal()).toString();
-    client.send("PATCH", "/app/hook/config", failures -> body, JsonNode::isObject);
+    client.send(
+        "PATCH", "/app/hook/config", failures -> body, (config, failures) -> config.isObject());
   }
 
   /** Returns the logins of the accounts in which the App is installed and not suspended. */

@@ -10,10 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -107,18 +106,12 @@ public final class GitLabApi {
    * @return the response; each of its {@code errors} is about a field that failed repeatedly
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
-    AtomicInteger failureCount = new AtomicInteger();
-    IntFunction<String> attempt =
-        failures -> {
-          failureCount.set(failures);
-          return request.apply(failures);
-        };
-    Predicate<JsonNode> isFinal =
-        body ->
+    BiPredicate<JsonNode, Integer> isFinal =
+        (body, failures) ->
             (body.has("data") && body.path("errors").isEmpty())
                 || body.at("/errors/0/extensions/code").asText().equals("undefinedField")
-                || (body.at(pointer).isObject() && failureCount.get() >= MAX_FIELD_FAILURES);
-    ApiResponse response = client.send("POST", "/api/graphql", attempt, isFinal);
+                || (body.at(pointer).isObject() && failures >= MAX_FIELD_FAILURES);
+    ApiResponse response = client.send("POST", "/api/graphql", request, isFinal);
     if (!response.body().at(pointer).isObject()) {
       throw ApiException.permanent(
           "GraphQL " + response.problem() + "; check the token's role and GitLab's version");

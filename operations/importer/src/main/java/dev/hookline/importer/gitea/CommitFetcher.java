@@ -1,7 +1,6 @@
 package dev.hookline.importer.gitea;
 
 import static dev.hookline.importer.Payloads.object;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -140,13 +139,11 @@ public final class CommitFetcher {
             "commits",
             commits);
     gateway.accept(
-        new OutgoingDelivery(
+        OutgoingDelivery.imported(
             GiteaProvider.NAME,
             org,
             GitHubCommitParents.EVENT_TYPE,
             Push.FETCHED_COMMITS_PREFIX + push.eventId(),
-            "import",
-            "application/json",
-            payload.toString().getBytes(UTF_8)));
+            payload.toString()));
   }
 }

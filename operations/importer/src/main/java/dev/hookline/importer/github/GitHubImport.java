@@ -48,11 +48,6 @@ public final class GitHubImport {
 
   private GitHubImport() {}
 
-  /** Lists the steps, without the optional jobs. */
-  public static ImportPlan plan(GitHubApi api, List<String> repositories, Instant since) {
-    return plan(api, repositories, since, /* jobs= */ false);
-  }
-
   /**
    * Lists the steps. What the DORA metrics need comes first, for all repositories.
    *

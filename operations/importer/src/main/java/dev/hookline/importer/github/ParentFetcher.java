@@ -3,7 +3,6 @@ package dev.hookline.importer.github;
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.id;
 import static dev.hookline.importer.api.ApiFields.isBefore;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -165,14 +164,12 @@ public final class ParentFetcher {
     String payload =
         object("repository", object("id", deployment.repoId()), "commits", commits).toString();
     gateway.accept(
-        new OutgoingDelivery(
+        OutgoingDelivery.imported(
             GitHubProvider.NAME,
             org,
             GitHubCommitParents.EVENT_TYPE,
             deployment.eventId(payload),
-            "import",
-            "application/json",
-            payload.getBytes(UTF_8)));
+            payload));
     keysInFlight.add(deployment.key());
   }
 }
