@@ -11,13 +11,10 @@ import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
-import dev.hookline.contract.WireRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -163,8 +160,7 @@ public final class Audit {
     boolean settled = waiter.await(offsets, timeout);
     FactComparison factComparison = new FactComparison(clickHouse, timeout, sleeper);
     Instant settledAt = factComparison.now();
-    Recounts recounts =
-        new Recounts(clickHouse, () -> hasGrown(log, offsets), FIRING_AND_FLUSH, progress);
+    Recounts recounts = new Recounts(clickHouse, () -> hasGrown(log, offsets), progress);
     progress.accept(RECOUNTING);
     AuditQueries hourly = since.isPresent() ? nearChangedHours(clickHouse, queries) : queries;
     Recounts.Hours hours = recounts.hours(hourly.aggregateSummary());
@@ -232,9 +228,7 @@ public final class Audit {
   }
 
   static DecodeResult decode(ConsumerRecord<byte[], byte[]> record) {
-    Map<String, byte[]> headers = new LinkedHashMap<>();
-    record.headers().forEach(header -> headers.put(header.key(), header.value()));
-    return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()));
+    return RecordCodec.decode(WebhookLog.toWireRecord(record));
   }
 
   static DecodeResult addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {

@@ -74,9 +74,7 @@ final class IncrementalAudit {
     FactComparison.Result facts = settleAndCompareFacts(log, offsets, rotation);
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
     // A later record may be counted in an hourly aggregate before its row is inserted.
-    Recounts recounts =
-        new Recounts(
-            clickHouse, () -> Audit.hasGrown(log, offsets), Audit.FIRING_AND_FLUSH, step -> {});
+    Recounts recounts = new Recounts(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
     Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
     Recounts.View view = recounts.view(queries.viewSummary());
     List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);

@@ -3,7 +3,6 @@ package dev.hookline.audit;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -21,17 +20,15 @@ final class Recounts {
 
   private final ClickHouseClient clickHouse;
   private final BooleanSupplier deliveriesContinue;
-  private final Duration firingAndFlush;
+
   private final Consumer<String> progress;
 
   Recounts(
-      ClickHouseClient clickHouse,
-      BooleanSupplier deliveriesContinue,
-      Duration firingAndFlush,
-      Consumer<String> progress) {
+      ClickHouseClient clickHouse, BooleanSupplier deliveriesContinue, Consumer<String> progress) {
+
     this.clickHouse = clickHouse;
     this.deliveriesContinue = deliveriesContinue;
-    this.firingAndFlush = firingAndFlush;
+
     this.progress = progress;
   }
 
@@ -62,7 +59,7 @@ final class Recounts {
       return first;
     }
     progress.accept("deliveries arrive: counting " + firstCells.count + " cells again");
-    Sleeper.SYSTEM.sleep(firingAndFlush);
+    Sleeper.SYSTEM.sleep(Audit.FIRING_AND_FLUSH);
     T second = clickHouse.one(sql, type);
     Cells secondCells = differing.apply(second);
     return firstCells.isComplete() && secondCells.isComplete()

@@ -2,11 +2,13 @@ package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.contract.Topics;
+import dev.hookline.contract.WireRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -176,6 +178,13 @@ public final class WebhookLog implements AutoCloseable {
     } catch (KafkaException e) {
       throw noResponse(e);
     }
+  }
+
+  /** Converts a record that {@link #read} has passed. */
+  public static WireRecord toWireRecord(ConsumerRecord<byte[], byte[]> record) {
+    Map<String, byte[]> headers = new LinkedHashMap<>();
+    record.headers().forEach(header -> headers.put(header.key(), header.value()));
+    return new WireRecord(record.key(), headers, record.value());
   }
 
   private void pollToEnd(

@@ -8,6 +8,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import java.util.ArrayList;
@@ -114,8 +115,10 @@ public final class RejectTable {
   }
 
   private static Optional<String> bodyInKafka(RejectRow reject, KafkaConfig kafka) {
-    try (RejectedRecords records = new RejectedRecords(kafka)) {
-      return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
+    try (WebhookLog log = new WebhookLog(kafka)) {
+      return RejectedRecords.find(log, reject)
+          .map(WireRecord::value)
+          .map(body -> new String(body, UTF_8));
     }
   }
 

@@ -2,34 +2,27 @@ package dev.hookline.maintenance.rejects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the original records of rejects in Kafka. */
-final class RejectedRecords implements AutoCloseable {
+final class RejectedRecords {
 
-  private final WebhookLog log;
-
-  /** Opens a client. */
-  RejectedRecords(KafkaConfig kafka) {
-    log = new WebhookLog(kafka);
-  }
+  private RejectedRecords() {}
 
   /**
    * Returns the record; empty if it has expired, or if a recreated topic has another record there.
    *
    * @throws dev.hookline.clients.HooklineException if Kafka does not respond
    */
-  Optional<WireRecord> find(RejectRow reject) {
+  static Optional<WireRecord> find(WebhookLog log, RejectRow reject) {
     if (!log.now().contains(reject.kafkaPartition(), reject.kafkaOffset())) {
       return Optional.empty();
     }
@@ -37,11 +30,7 @@ final class RejectedRecords implements AutoCloseable {
     var range = new OffsetRanges.Range(reject.kafkaOffset(), reject.kafkaOffset() + 1);
     log.read(
         new OffsetRanges(Map.of(reject.kafkaPartition(), range)),
-        record -> {
-          Map<String, byte[]> headers = new LinkedHashMap<>();
-          record.headers().forEach(header -> headers.put(header.key(), header.value()));
-          found.add(new WireRecord(record.key(), headers, record.value()));
-        },
+        record -> found.add(WebhookLog.toWireRecord(record)),
         progress -> {});
     return found.stream().filter(wire -> belongsTo(reject, wire)).findFirst();
   }
@@ -56,10 +45,5 @@ final class RejectedRecords implements AutoCloseable {
 
   private static String text(byte @Nullable [] bytes) {
     return bytes == null ? "" : new String(bytes, UTF_8);
-  }
-
-  @Override
-  public void close() {
-    log.close();
   }
 }

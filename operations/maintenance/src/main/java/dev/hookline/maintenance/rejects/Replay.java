@@ -2,6 +2,7 @@ package dev.hookline.maintenance.rejects;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
@@ -41,7 +42,7 @@ public final class Replay implements AutoCloseable {
   public record Result(String id, boolean replayed, String text) {}
 
   private final RejectTable table;
-  private final RejectedRecords records;
+  private final WebhookLog log;
   private final KafkaProducer<byte[], byte[]> producer;
 
   /** Opens the clients. The table must be open for writing. */
@@ -54,7 +55,7 @@ public final class Replay implements AutoCloseable {
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, SEND_TIMEOUT_MILLIS);
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, SEND_TIMEOUT_MILLIS);
     producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
-    records = new RejectedRecords(kafka);
+    log = new WebhookLog(kafka);
   }
 
   /**
@@ -100,7 +101,7 @@ public final class Replay implements AutoCloseable {
       throw new ReplayPlan.NotReplayableException(
           "the worker's payloadRetention has deleted its payload; import the event, or drop it");
     }
-    Optional<WireRecord> original = records.find(reject);
+    Optional<WireRecord> original = RejectedRecords.find(log, reject);
     WebhookRecord record =
         original.isPresent()
             ? ReplayPlan.ofRecord(original.get(), Instant.now())
@@ -126,6 +127,6 @@ public final class Replay implements AutoCloseable {
   @Override
   public void close() {
     producer.close(Duration.ZERO);
-    records.close();
+    log.close();
   }
 }
