@@ -1,7 +1,5 @@
 package dev.hookline.schema;
 
-import dev.hookline.clients.clickhouse.ClickHouseException;
-
 /** A migration failed validation or execution. */
 public final class MigrationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -14,10 +12,5 @@ public final class MigrationException extends RuntimeException {
   /** For a failed statement. */
   public MigrationException(String message, Throwable cause) {
     super(message, cause);
-  }
-
-  /** Returns true if the server rejected a statement, so that its outcome is known. */
-  public boolean isRejected() {
-    return getCause() instanceof ClickHouseException cause && cause.isRejected();
   }
 }

@@ -153,8 +153,10 @@ class ReplicatedIT {
     assertThat(run("SHOW CREATE TABLE replicated.staged"))
         .contains("= ReplacingMergeTree(version)", "toYYYYMM(payload_time)", "by_ingest_block");
     run("DROP TABLE replicated.staged SYNC");
-    assertThat(Replicas.areUsed(replicated)).isTrue();
-    assertThat(Replicas.areUsed(in("plain"))).isFalse();
+    String replicatedTables =
+        "SELECT name FROM system.tables WHERE database = currentDatabase() AND startsWith(engine, 'Replicated')";
+    assertThat(replicated.text(replicatedTables, "TSV")).isNotEmpty();
+    assertThat(in("plain").text(replicatedTables, "TSV")).isEmpty();
   }
 
   @Test

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.Http;
@@ -96,8 +98,7 @@ class ReleaseRecorder {
       restartWithoutCheckpoints(stack);
       List<Delivery> pending = Stage.PENDING.of(deliveries);
       stack.send(pending);
-      await("the job to read")
-          .until(() -> stack.flink.recordsReceived().value().orElse(0L) >= pending.size());
+      await("the job to read").until(() -> recordsReceived(stack) >= pending.size());
       Files.move(savepoint(stack), fixture.resolve("savepoint"));
       new LocalJob(stack.home).stop();
       assertThat(stack.number("SELECT count() FROM v_events"))
@@ -109,6 +110,18 @@ class ReleaseRecorder {
     dumpOutbox(home, Stage.IN_OUTBOX.of(deliveries), fixture.resolve("outbox.sql"));
     Delivery.write(deliveries, fixture);
     pack(home, fixture, release.resolve("installation.tar.gz"));
+  }
+
+  /** Returns how many records all tasks have received from other tasks; 0 if Flink is down. */
+  private static long recordsReceived(RunningStack stack) {
+    try {
+      URI job =
+          URI.create(stack.installation.flink() + "/jobs/" + stack.flink.job().orElseThrow().id());
+      JsonNode details = new ObjectMapper().readTree(Http.get(job, Duration.ofSeconds(10)).body());
+      return details.findValues("read-records").stream().mapToLong(JsonNode::asLong).sum();
+    } catch (IOException e) {
+      return 0;
+    }
   }
 
   /** The stages alternate, so that hours and pull requests have events on both sides. */

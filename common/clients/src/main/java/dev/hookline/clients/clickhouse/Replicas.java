@@ -23,16 +23,6 @@ public final class Replicas {
 
   private Replicas() {}
 
-  /** Returns whether the database has a replicated table. */
-  public static boolean areUsed(ClickHouseClient client) {
-    Sql replicatedTables =
-        Sql.of(
-            """
-          SELECT name FROM system.tables
-          WHERE database = currentDatabase() AND startsWith(engine, 'Replicated')""");
-    return !client.strings(replicatedTables).isEmpty();
-  }
-
   /** Turns a table's {@code engine_full} into that of a table on one server. */
   public static String localEngine(String engine) {
     return REPLICATED.matcher(engine).replaceFirst("$1");

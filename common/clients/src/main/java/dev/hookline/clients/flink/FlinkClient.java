@@ -215,12 +215,6 @@ public final class FlinkClient {
         });
   }
 
-  /** Returns how many records all tasks together have received from other tasks. */
-  public FlinkResult<Long> recordsReceived() {
-    return attempt(
-        () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
-  }
-
   /** Returns how long the source has been running since its last start. */
   public FlinkResult<Duration> sourceUptime() {
     return attempt(

@@ -13,9 +13,6 @@ import java.util.Optional;
 @FunctionalInterface
 public interface JobBarrier {
 
-  /** For a job that has caught up and receives nothing more. */
-  JobBarrier IDLE = Optional::empty;
-
   /** Waits. After a timeout it returns what it was waiting for, otherwise empty. */
   Optional<String> await() throws InterruptedException;
 

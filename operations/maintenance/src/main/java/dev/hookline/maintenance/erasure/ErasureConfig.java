@@ -26,9 +26,4 @@ public record ErasureConfig(Optional<Path> directory, Optional<Secret> key) {
           "must have at least " + MIN_KEY_LENGTH + " characters; use 'openssl rand -hex 32'");
     }
   }
-
-  /** Keeps the key and the erasures in a directory. */
-  public static ErasureConfig in(Path directory) {
-    return new ErasureConfig(Optional.of(directory), Optional.empty());
-  }
 }

@@ -10,7 +10,6 @@ import dev.hookline.audit.ObjectComparison;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
@@ -28,6 +27,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -73,7 +73,7 @@ class ErasuresIT {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
     OutboxConfig postgres = OutboxConfig.at(STACK.postgres().endpoint());
     outbox = new OutboxDatabase(postgres);
-    erasures = new Erasures(writer, ErasureConfig.in(home.resolve("erasures")), postgres);
+    erasures = new Erasures(writer, ErasureConfigs.in(home.resolve("erasures")), postgres);
 
     Company.write(writer);
     Company.applyCatalog(writer, Company.CATALOG, 1);
@@ -185,7 +185,7 @@ class ErasuresIT {
   @Test
   @Order(4)
   void aRebuildSkipsTheRemovedPayloadsAndKeepsTheirObjects() throws Exception {
-    RebuildResult rebuild = Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    RebuildResult rebuild = Rebuild.run(writer, /* job= */ Optional::empty, step -> {});
 
     assertThat(rebuild.corrected()).isZero();
     assertThat(run("SELECT countIf(erased) FROM v_events"))
@@ -214,7 +214,7 @@ class ErasuresIT {
   @Order(6)
   void aMissingOrWrongKeyIsAnError() throws Exception {
     Path other = Files.createDirectory(home.resolve("other"));
-    try (Erasures elsewhere = new Erasures(writer, ErasureConfig.in(other), OutboxConfig.NONE)) {
+    try (Erasures elsewhere = new Erasures(writer, ErasureConfigs.in(other), OutboxConfig.NONE)) {
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("is missing");
       Files.writeString(other.resolve("key"), "another");
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("another key");

@@ -58,7 +58,8 @@ class OrdinaryWordsIT {
         WHERE event_id IN ('3', '4') ORDER BY event_id""";
     List<String> rowsOfOthers = run(others);
 
-    try (Erasures erasures = new Erasures(writer, ErasureConfig.in(directory), OutboxConfig.NONE)) {
+    try (Erasures erasures =
+        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       List<Term> terms = find("kafka", List.of()).terms();
       assertThat(erasures.preview(terms, step -> {}).remainders().examples())
           .contains("Upgrade Kafka", "libs/kafka/pom.xml")
@@ -112,7 +113,8 @@ class OrdinaryWordsIT {
     assertThat(List.of("zig", "smith", "lee", "ann", "zquill"))
         .filteredOn(login -> find(login, List.of()).terms().get(0).isWord())
         .containsExactly("zig", "smith", "lee");
-    try (Erasures erasures = new Erasures(writer, ErasureConfig.in(directory), OutboxConfig.NONE)) {
+    try (Erasures erasures =
+        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       erasures.add(List.of(new Term("zquill", true, "")));
       List<Term> again = List.of(new Term("zquill", false, ""), new Term("ann", false, ""));
       assertThat(erasures.keepWords(again, List.of()))
@@ -146,7 +148,8 @@ class OrdinaryWordsIT {
   void thePreviewListsTheNameInColumnsThatNeverChange(@TempDir Path directory) {
     run(
         "CREATE TABLE own (topic String, tags Map(String, String)) ENGINE = MergeTree ORDER BY topic");
-    try (Erasures erasures = new Erasures(writer, ErasureConfig.in(directory), OutboxConfig.NONE)) {
+    try (Erasures erasures =
+        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       run("INSERT INTO own VALUES ('ask zquill', {'by': 'zquill'})");
       List<Term> terms = List.of(new Term("zquill", false, ""));
 

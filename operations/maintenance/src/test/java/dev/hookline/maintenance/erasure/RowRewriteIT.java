@@ -176,7 +176,7 @@ class RowRewriteIT {
   }
 
   private Erasures open(ClickHouseClient client) {
-    return new Erasures(client, ErasureConfig.in(directory), OutboxConfig.NONE);
+    return new Erasures(client, ErasureConfigs.in(directory), OutboxConfig.NONE);
   }
 
   private List<String> run(String sql) {

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Corrects pull requests that an earlier provider got wrong. Each title names its event. */
 class RebuildIT {
 
+  /** A job that has caught up and receives nothing more. */
+  private static final JobBarrier IDLE_JOB = Optional::empty;
+
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -70,7 +73,7 @@ class RebuildIT {
     RebuildResult result =
         Rebuild.run(
             writer,
-            JobBarrier.IDLE,
+            IDLE_JOB,
             at("inserting into pull_requests", () -> afterDeletion.addAll(pullRequests())));
 
     assertCorrect();
@@ -85,12 +88,12 @@ class RebuildIT {
 
   @Test
   void keepsTheObjectsWhosePayloadsHaveExpired() throws Exception {
-    Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    Rebuild.run(writer, IDLE_JOB, step -> {});
     run(
         "ALTER TABLE normalized_events UPDATE payload = NULL, payload_expired = 1"
             + " WHERE event_id <> 'former-winner' SETTINGS mutations_sync = 2");
 
-    RebuildResult result = Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    RebuildResult result = Rebuild.run(writer, IDLE_JOB, step -> {});
 
     merge();
     assertThat(pullRequests()).isEqualTo(CORRECT);
@@ -140,11 +143,11 @@ class RebuildIT {
             merge();
             throw new CancellationException();
           };
-      assertThatThrownBy(() -> Rebuild.run(writer, JobBarrier.IDLE, at(step, kill)), step)
+      assertThatThrownBy(() -> Rebuild.run(writer, IDLE_JOB, at(step, kill)), step)
           .isInstanceOf(CancellationException.class);
       assertThat(pullRequests()).as(step).contains("4 large", "6 unreadable");
     }
-    Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    Rebuild.run(writer, IDLE_JOB, step -> {});
     assertCorrect();
   }
 
@@ -164,11 +167,9 @@ class RebuildIT {
   @Test
   void aLaterRebuildTakesOver() {
     Runnable later =
-        () ->
-            assertThat(catchThrowable(() -> Rebuild.run(writer, JobBarrier.IDLE, step -> {})))
-                .isNull();
+        () -> assertThat(catchThrowable(() -> Rebuild.run(writer, IDLE_JOB, step -> {}))).isNull();
 
-    assertThatThrownBy(() -> Rebuild.run(writer, JobBarrier.IDLE, at(DELETING, later)))
+    assertThatThrownBy(() -> Rebuild.run(writer, IDLE_JOB, at(DELETING, later)))
         .hasMessage("a later rebuild has taken over; wait for that one");
     assertCorrect();
   }
