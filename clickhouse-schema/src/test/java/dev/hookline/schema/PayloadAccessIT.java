@@ -27,7 +27,8 @@ class PayloadAccessIT {
 
   @BeforeAll
   static void start() {
-    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    DataDirectory stack = new DataDirectory(home);
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
     new Migrator(
             MigrationSettings.of(
                 URI.create(server.httpUrl()),

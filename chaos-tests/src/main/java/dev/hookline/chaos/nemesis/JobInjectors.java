@@ -54,7 +54,7 @@ final class JobInjectors {
     public String inject() throws FaultHadNoEffectException, InterruptedException {
       awaitRestorable(stack.flink());
       stack.job().cluster().close();
-      if (stack.job().services().stream().anyMatch(ManagedService::isAlive)) {
+      if (stack.job().cluster().members().stream().anyMatch(ManagedService::isAlive)) {
         throw new FaultHadNoEffectException("a Flink process is still running");
       }
       // A concurrent fault may have stopped the broker.

@@ -12,7 +12,6 @@ import dev.hookline.chaos.nemesis.Nemesis;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
-import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.clickhouse.Sql;
@@ -198,7 +197,7 @@ final class ScheduleRun {
     Tables tables = new TablesReader(stack.sql()).read();
     result.newRows = tables.events().size() - earlierRows;
     violations.addAll(StateBounded.check(monitored, history.specs().size()));
-    List<Comparison> objects = ObjectsReader.read(stack.sql());
+    List<Comparison> objects = new TablesReader(stack.sql()).compareObjects();
     long objectCount = objects.stream().mapToLong(Comparison::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(objectCount, objects.size()));
     Observations observed = new Observations(history, tables, objects, List.of());

@@ -101,11 +101,7 @@ public final class ChaosStack implements AutoCloseable {
       stack.awaitJob();
       return stack;
     } catch (RuntimeException e) {
-      try {
-        stack.close();
-      } catch (RuntimeException onClose) {
-        e.addSuppressed(onClose);
-      }
+      CloseInReverse.after(e, stack.opened);
       throw e;
     }
   }
@@ -310,11 +306,9 @@ public final class ChaosStack implements AutoCloseable {
   public List<ManagedService> services() {
     List<ManagedService> services = new ArrayList<>(servers.services());
     if (brokers != null) {
-      for (int node = 1; node <= plan.brokers(); node++) {
-        services.add(brokers.broker(node));
-      }
+      services.addAll(brokers.members());
     }
-    services.addAll(job.services());
+    services.addAll(job.cluster().members());
     services.addAll(gateways);
     services.add(worker);
     return services;

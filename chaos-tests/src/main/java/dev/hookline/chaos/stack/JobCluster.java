@@ -5,12 +5,9 @@ import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
-import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Runs the job on one JobManager and two TaskManagers with two slots each. */
 public final class JobCluster implements JobControl, AutoCloseable {
@@ -56,13 +53,6 @@ public final class JobCluster implements JobControl, AutoCloseable {
   /** Returns the cluster that was started last. */
   public FlinkCluster cluster() {
     return cluster;
-  }
-
-  /** Returns the JobManager, then the TaskManagers. */
-  public List<ManagedService> services() {
-    List<ManagedService> services = new ArrayList<>(List.of(cluster.jobManager()));
-    services.addAll(cluster.taskManagers());
-    return services;
   }
 
   @Override

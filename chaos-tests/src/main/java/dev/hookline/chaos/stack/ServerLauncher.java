@@ -39,8 +39,8 @@ record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
       """;
 
   ServerProcess startGateway(String name, int redisPort) {
-    int port = directory.choosePort(name, 0, "");
-    int adminPort = directory.choosePort(name + "-admin", 0, "");
+    int port = directory.choosePort(name, 0);
+    int adminPort = directory.choosePort(name + "-admin", 0);
     StringBuilder yaml =
         new StringBuilder(GATEWAY_SETTINGS.formatted(port, adminPort, kafka, redisPort));
     for (String org : ChaosWorkload.ORGS) {
@@ -58,7 +58,7 @@ record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
 
   ServerProcess startWorker(EmbeddedClickHouse clickHouse, String clickHouseUrl, String flinkUrl) {
     String name = "worker";
-    int port = directory.choosePort(name, 0, "");
+    int port = directory.choosePort(name, 0);
     String yaml =
         WORKER_SETTINGS.formatted(
             port,

@@ -71,15 +71,6 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Returns the number of free bytes. */
-  public long free() {
-    try {
-      return Files.getFileStore(directory).getUsableSpace();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the free space of " + directory, e);
-    }
-  }
-
   @Override
   public void close() {
     unmount();

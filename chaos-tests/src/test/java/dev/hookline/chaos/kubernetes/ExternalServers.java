@@ -61,11 +61,11 @@ final class ExternalServers implements AutoCloseable {
     values.put("kafka", Map.of("bootstrapServers", host + ":" + advertised));
 
     String redis = Password.REDIS.read(directory);
-    values.put("redis", url(open(RedisServer.start(directory, 0, "", redis, System.err::println))));
+    values.put("redis", url(open(RedisServer.start(directory, 0, redis, System.err::println))));
     String outbox = Password.OUTBOX.read(directory);
     values.put(
         "outbox", url(open(PostgresServer.start(directory, 0, outbox, System.err::println))));
-    EmbeddedClickHouse server = open(EmbeddedClickHouse.start(directory, 0, "", backups));
+    EmbeddedClickHouse server = open(EmbeddedClickHouse.start(directory, 0, backups));
     clickHouse = URI.create(server.httpUrl());
     values.put("clickhouse", url(server));
   }

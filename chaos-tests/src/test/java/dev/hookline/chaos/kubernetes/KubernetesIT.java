@@ -8,7 +8,6 @@ import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
-import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -202,10 +201,11 @@ class KubernetesIT {
         new Observations(
             history,
             new TablesReader(sql).read(),
-            ObjectsReader.read(sql).stream()
-                .filter(one -> !one.table().endsWith("_reports"))
-                .filter(one -> !one.table().equals("service_alerts"))
-                .toList(),
+            new TablesReader(sql)
+                .compareObjects().stream()
+                    .filter(one -> !one.table().endsWith("_reports"))
+                    .filter(one -> !one.table().equals("service_alerts"))
+                    .toList(),
             List.of());
     assertThat(Checkers.check(observed)).isEmpty();
     report(

@@ -204,7 +204,7 @@ class NemesisTest {
   void recordsStartAndEndOfAFaultInTheHistory() throws Exception {
     run(Map.of(FaultKind.SAVEPOINT, new FailingInjector("heal")), List.of(SAVEPOINT));
 
-    assertThat(Files.readAllLines(log.file()))
+    assertThat(Files.readAllLines(directory.resolve("history.jsonl")))
         .satisfiesExactly(
             start -> assertThat(start).contains("\"savepoint\"", "\"start\""),
             over -> assertThat(over).contains("\"took_effect\":false", "the job does not run"));

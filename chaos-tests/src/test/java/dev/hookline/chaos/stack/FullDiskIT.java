@@ -93,7 +93,7 @@ class FullDiskIT {
     List<UUID> accepted = new ArrayList<>();
     List<UUID> rejected = new ArrayList<>();
     Path base = directory.resolve("others");
-    fill(base, disk.free() - FREE_BYTES);
+    fill(base, Files.getFileStore(directory).getUsableSpace() - FREE_BYTES);
     AtomicBoolean stop = new AtomicBoolean();
     Thread other = new Thread(() -> fillAndFreeRepeatedly(stop), "others");
     other.start();

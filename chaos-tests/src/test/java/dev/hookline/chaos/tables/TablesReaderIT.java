@@ -306,7 +306,10 @@ class TablesReaderIT {
 
   private Observations withObjects() {
     return new Observations(
-        SenderHistory.of(List.of(), List.of()), read(), ObjectsReader.read(analyst), List.of());
+        SenderHistory.of(List.of(), List.of()),
+        read(),
+        new TablesReader(analyst).compareObjects(),
+        List.of());
   }
 
   @Test

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.ServerType;
@@ -15,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -81,19 +78,8 @@ public abstract class Benchmark implements Callable<Integer> {
     CliContext context =
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
             .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
-    Supervisor stack =
-        Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false));
-    Optional<String> jobFailure = stack.jobFailure();
-    if (jobFailure.isPresent()) {
-      stack.close();
-      throw HooklineException.error("the job does not run: " + jobFailure.get());
-    }
-    return stack;
-  }
-
-  /** Runs a query whose result is one integer. */
-  public static long queryLong(ClickHouseClient clickHouse, Sql query) {
-    return Long.parseLong(clickHouse.text(query, "TSV").strip());
+    return Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false))
+        .requireJob();
   }
 
   /** Returns the seconds since a {@link System#nanoTime}. */

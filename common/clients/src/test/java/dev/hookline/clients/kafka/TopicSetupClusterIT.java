@@ -30,7 +30,7 @@ class TopicSetupClusterIT {
   @Test
   void aStoppedBrokerDoesNotReduceReplicationOfNewOrExistingTopics() throws Exception {
     try (KafkaCluster cluster = KafkaCluster.start(LIB, new DataDirectory(directory), 3, 192);
-        Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+        Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.endpoint()))) {
       awaitBrokers(admin, 3);
       NewTopic stricter =
           new NewTopic(Topics.WEBHOOK_EVENTS_DLQ, 1, (short) 3)
@@ -40,7 +40,7 @@ class TopicSetupClusterIT {
       assertThat(cluster.isAlive()).isTrue();
       awaitBrokers(admin, 2);
 
-      assertThat(TopicSetup.apply(cluster.bootstrapServers()))
+      assertThat(TopicSetup.apply(cluster.endpoint()))
           .contains("created topic webhook-events with 6 partitions, replication factor 3")
           .noneMatch(line -> line.contains("min.insync.replicas") || line.contains("retention"));
 

@@ -149,7 +149,7 @@ public final class AnalyticsBench extends Benchmark {
     worker.kill();
     awaitFacts(ORG, loadedMicros);
     report.atMost("all facts from nothing, s", secondsSince(start), 120);
-    if (queryLong(writer, FAILED_SCOPES) > 0) {
+    if (writer.one(FAILED_SCOPES, Long.class) > 0) {
       throw HooklineException.error("some facts cannot be computed; see " + worker.log());
     }
     for (String view : List.of("v_pull_requests", "v_deployments", "v_workflow_runs")) {
@@ -210,7 +210,9 @@ public final class AnalyticsBench extends Benchmark {
         .ifPresent(heap -> report.atMost("monorepo: worker's heap, MiB", (double) heap, 512));
     Sql deployed = DEPLOYED_CHANGES.bind("repository", monorepo.id());
     report.atLeast(
-        "monorepo: deployed changes", (double) queryLong(analyst, deployed), (double) monorepoSize);
+        "monorepo: deployed changes",
+        (double) analyst.one(deployed, Long.class),
+        (double) monorepoSize);
   }
 
   /** Deploys in the quiet organisation until the busy one has the facts of its load. */
@@ -267,7 +269,7 @@ public final class AnalyticsBench extends Benchmark {
     Polling.await("the end of merges", TIMEOUT)
         .pollInterval(POLL_INTERVAL)
         .during(Duration.ofSeconds(1))
-        .until(() -> queryLong(writer, Sql.of("SELECT count() FROM system.merges")) == 0);
+        .until(() -> writer.one(Sql.of("SELECT count() FROM system.merges"), Long.class) == 0);
   }
 
   /** Waits until the facts include all objects that were stored before a time. */
@@ -275,14 +277,15 @@ public final class AnalyticsBench extends Benchmark {
     Sql isCurrent = FACTS_NEWER_THAN.bind("org", org).bind("micros", micros);
     Polling.await("the facts of " + org, TIMEOUT)
         .pollInterval(POLL_INTERVAL)
-        .until(() -> queryLong(writer, isCurrent) > 0);
+        .until(() -> writer.one(isCurrent, Long.class) > 0);
   }
 
   private static long countRows(ClickHouseClient client, String table) {
-    return queryLong(client, Sql.of("SELECT count() FROM {table:Identifier}").bind("table", table));
+    return client.one(
+        Sql.of("SELECT count() FROM {table:Identifier}").bind("table", table), Long.class);
   }
 
   private long clickHouseMicros() {
-    return queryLong(writer, Sql.of("SELECT toUnixTimestamp64Micro(now64(6))"));
+    return writer.one(Sql.of("SELECT toUnixTimestamp64Micro(now64(6))"), Long.class);
   }
 }

@@ -73,7 +73,7 @@ final class DeploymentProbe {
             .bind("number", repository.pullRequests());
     Polling.await("the deployed change", TIMEOUT)
         .pollInterval(POLL_INTERVAL)
-        .until(() -> Benchmark.queryLong(analyst, deployed) > 0);
+        .until(() -> analyst.one(deployed, Long.class) > 0);
     return Benchmark.secondsSince(accepted);
   }
 }

@@ -15,6 +15,7 @@ import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
@@ -24,14 +25,12 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -82,8 +81,7 @@ public final class GatewayBench extends Benchmark {
   }
 
   private static void requireWrk() {
-    if (Stream.of(System.getenv("PATH").split(":"))
-        .noneMatch(bin -> Files.isExecutable(Path.of(bin, "wrk")))) {
+    if (Executables.find("wrk").isEmpty()) {
       throw HooklineException.error("wrk is missing: install it (Debian: wrk)");
     }
   }

@@ -223,7 +223,7 @@ public final class PipelineBench extends Benchmark {
   /** Describes the stack. It has no gateway and the audit needs none, so any URL serves for it. */
   private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
-    String flinkUrl = "http://127.0.0.1:" + stack.directory().choosePort("flink", 0, "");
+    String flinkUrl = "http://127.0.0.1:" + stack.directory().choosePort("flink", 0);
     Map<String, String> clickHouse =
         Map.of(
             "url", server.httpUrl(),

@@ -117,8 +117,8 @@ public final class SinkBench extends Benchmark {
   }
 
   private void verifyRows(Variant variant, long rowsWritten) {
-    long rows = queryLong(writer, Sql.of("SELECT count() FROM bench_events"));
-    long distinct = queryLong(writer, Sql.of("SELECT uniqExact(event_id) FROM bench_events"));
+    long rows = writer.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
+    long distinct = writer.one(Sql.of("SELECT uniqExact(event_id) FROM bench_events"), Long.class);
     // The client repeats its prepared rows.
     if (rows != rowsWritten || (distinct != rows && variant != Variant.CLIENT)) {
       throw HooklineException.error(

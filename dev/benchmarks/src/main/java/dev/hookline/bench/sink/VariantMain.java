@@ -1,7 +1,6 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -72,6 +71,6 @@ final class VariantMain {
   }
 
   private long countRows() {
-    return Benchmark.queryLong(server, Sql.of("SELECT count() FROM bench_events"));
+    return server.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
   }
 }

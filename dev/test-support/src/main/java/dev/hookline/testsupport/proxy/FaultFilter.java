@@ -13,19 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class FaultFilter {
   private static final String STATUS_OK = "HTTP/1.1 200";
 
-  /** Looks up what applies to a request, by the request's head. */
-  interface Rules {
-    /** Reserves and returns a fault that applies, or returns null. */
-    @Nullable OneShotFault fault(String requestHead);
-
-    /** Returns the hold that applies, or null. */
-    @Nullable RequestHold hold(String requestHead);
-
-    /** Returns the counters that must see the request's response. */
-    List<ResponseCounter> counters(String requestHead);
-  }
-
-  private final Rules rules;
+  private final FaultyProxy proxy;
   private final HttpHead request = new HttpHead();
   private final HttpHead response = new HttpHead();
 
@@ -39,8 +27,8 @@ final class FaultFilter {
   private List<ResponseCounter> counters = List.of();
   private boolean waited;
 
-  FaultFilter(Rules rules) {
-    this.rules = rules;
+  FaultFilter(FaultyProxy proxy) {
+    this.proxy = proxy;
   }
 
   synchronized boolean isHeld() {
@@ -139,9 +127,9 @@ final class FaultFilter {
   }
 
   private void lookUpRules(String head) {
-    fault = rules.fault(head);
-    hold = rules.hold(head);
-    counters = rules.counters(head);
+    fault = proxy.claimFault(head);
+    hold = proxy.claimHold(head);
+    counters = proxy.counters(head);
     waited = false;
   }
 }

@@ -196,25 +196,22 @@ public final class FaultyProxy implements AutoCloseable {
     return fault;
   }
 
-  /** Finds what applies to a request. */
-  private final class Rules implements FaultFilter.Rules {
-    @Override
-    public @Nullable OneShotFault fault(String requestHead) {
-      faults.removeIf(OneShotFault::isOver);
-      return faults.stream().filter(fault -> fault.claim(requestHead)).findFirst().orElse(null);
-    }
+  /** Reserves and returns a fault that applies to a request, or returns null. */
+  @Nullable OneShotFault claimFault(String requestHead) {
+    faults.removeIf(OneShotFault::isOver);
+    return faults.stream().filter(fault -> fault.claim(requestHead)).findFirst().orElse(null);
+  }
 
-    @Override
-    public @Nullable RequestHold hold(String requestHead) {
-      holds.removeIf(RequestHold::isReleased);
-      return holds.stream().filter(hold -> hold.claim(requestHead)).findFirst().orElse(null);
-    }
+  /** Returns the hold that applies to a request, or null. */
+  @Nullable RequestHold claimHold(String requestHead) {
+    holds.removeIf(RequestHold::isReleased);
+    return holds.stream().filter(hold -> hold.claim(requestHead)).findFirst().orElse(null);
+  }
 
-    @Override
-    public List<ResponseCounter> counters(String requestHead) {
-      counters.removeIf(ResponseCounter::isClosed);
-      return counters.stream().filter(counter -> counter.matches(requestHead)).toList();
-    }
+  /** Returns the counters that must see a request's response. */
+  List<ResponseCounter> counters(String requestHead) {
+    counters.removeIf(ResponseCounter::isClosed);
+    return counters.stream().filter(counter -> counter.matches(requestHead)).toList();
   }
 
   private void accept() {
@@ -248,9 +245,7 @@ public final class FaultyProxy implements AutoCloseable {
       return;
     }
 
-    ProxiedConnection connection =
-        new ProxiedConnection(
-            client, server, new FaultFilter(new Rules()), this::awaitDelay, connections::remove);
+    ProxiedConnection connection = new ProxiedConnection(client, server, this);
 
     connections.add(connection);
     connection.start();
@@ -259,7 +254,12 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  private void awaitDelay() throws InterruptedException {
+  void remove(ProxiedConnection ended) {
+    connections.remove(ended);
+  }
+
+  /** Delays one chunk. */
+  void awaitDelay() throws InterruptedException {
     Duration current = delay;
     if (current.isZero()) {
       return;

@@ -5,34 +5,21 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** A client's connection and the proxy's connection to the server. If either ends, both close. */
 final class ProxiedConnection {
   private static final int CHUNK_BYTES = 16 << 10;
 
-  /** Delays each chunk. */
-  interface Delay {
-    void await() throws InterruptedException;
-  }
-
   private final Socket client;
   private final Socket server;
   private final FaultFilter filter;
-  private final Delay delay;
-  private final Consumer<ProxiedConnection> onEnd;
+  private final FaultyProxy proxy;
 
-  ProxiedConnection(
-      Socket client,
-      Socket server,
-      FaultFilter filter,
-      Delay delay,
-      Consumer<ProxiedConnection> onEnd) {
+  ProxiedConnection(Socket client, Socket server, FaultyProxy proxy) {
     this.client = client;
     this.server = server;
-    this.filter = filter;
-    this.delay = delay;
-    this.onEnd = onEnd;
+    this.filter = new FaultFilter(proxy);
+    this.proxy = proxy;
   }
 
   void start() {
@@ -50,7 +37,7 @@ final class ProxiedConnection {
       while ((length = in.read(chunk)) >= 0) {
         int passed = filter.request(chunk, length);
         filter.awaitHold();
-        delay.await();
+        proxy.awaitDelay();
         out.write(chunk, 0, passed);
         out.flush();
         if (passed < length) {
@@ -84,7 +71,7 @@ final class ProxiedConnection {
         if (forwarded.isEmpty()) {
           return;
         }
-        delay.await();
+        proxy.awaitDelay();
         out.write(forwarded.get());
         out.flush();
       }
@@ -101,7 +88,7 @@ final class ProxiedConnection {
     filter.releaseFault();
     FaultyProxy.closeQuietly(client);
     FaultyProxy.closeQuietly(server);
-    onEnd.accept(this);
+    proxy.remove(this);
   }
 
   private static void daemon(String name, Runnable work) {

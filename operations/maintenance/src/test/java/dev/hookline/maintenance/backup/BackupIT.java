@@ -43,7 +43,8 @@ class BackupIT {
 
   @BeforeAll
   static void start() {
-    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    DataDirectory stack = new DataDirectory(home);
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
     URI url = URI.create(server.httpUrl());
     new Migrator(
             MigrationSettings.of(

@@ -87,12 +87,11 @@ public record DataDirectory(Path root) {
    *
    * @param key the name of the port, such as {@code kafka}
    * @param requested the port to use, or 0 for a free one
-   * @param setting the setting that chose the port, for the error
    * @throws StandaloneException if the requested port is in use
    */
-  public int choosePort(String key, int requested, String setting) {
+  public int choosePort(String key, int requested) {
     if (requested != 0) {
-      LoopbackPort.requireFree(requested, key, setting);
+      LoopbackPort.requireFree(requested, key);
       return requested;
     }
     synchronized (PORTS_FILE_LOCK) {
@@ -120,12 +119,12 @@ public record DataDirectory(Path root) {
    *
    * @throws StandaloneException if the port is in use
    */
-  public void requireStoredPortFree(String key, String setting) {
+  public void requireStoredPortFree(String key) {
     synchronized (PORTS_FILE_LOCK) {
       try {
         String stored = readPorts().getProperty(key);
         if (stored != null) {
-          LoopbackPort.requireFree(Integer.parseInt(stored), key, setting);
+          LoopbackPort.requireFree(Integer.parseInt(stored), key);
         }
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read " + portsFile(), e);

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -71,14 +72,19 @@ public final class LoopbackPort {
    *
    * @throws StandaloneException if it is not; names the port, the component and the setting
    */
-  public static void requireFree(int port, String component, String setting) {
+  public static void requireFree(int port, String component) {
     if (!isFree(port)) {
       throw new StandaloneException(
           String.format(
               "%s cannot listen on 127.0.0.1:%d: the port is in use;"
                   + " stop what holds it or set %s to another port (0 = any free one)",
-              component, port, setting));
+              component, port, portVariable(component)));
     }
+  }
+
+  /** The variable that fixes a component's port, such as {@code HOOKLINE_KAFKA_PORT}. */
+  public static String portVariable(String component) {
+    return "HOOKLINE_" + component.toUpperCase(Locale.ROOT) + "_PORT";
   }
 
   /** The lowest port that the kernel uses for outgoing connections. */

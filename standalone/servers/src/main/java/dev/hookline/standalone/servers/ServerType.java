@@ -14,9 +14,4 @@ public enum ServerType {
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
-
-  /** The setting that chooses its port: {@code HOOKLINE_KAFKA_PORT}. */
-  public String portSetting() {
-    return "HOOKLINE_" + name() + "_PORT";
-  }
 }

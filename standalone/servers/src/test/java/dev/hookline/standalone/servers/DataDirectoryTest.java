@@ -34,10 +34,10 @@ class DataDirectoryTest {
   @Test
   void reportsAStoredPortThatIsInUse() throws IOException {
     DataDirectory directory = new DataDirectory(temp);
-    directory.requireStoredPortFree("gateway", "PORT");
-    int port = directory.choosePort("gateway", 0, "PORT");
+    directory.requireStoredPortFree("gateway");
+    int port = directory.choosePort("gateway", 0);
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      assertThatThrownBy(() -> directory.requireStoredPortFree("gateway", "PORT"))
+      assertThatThrownBy(() -> directory.requireStoredPortFree("gateway"))
           .hasMessageContaining(other.getLocalPort() + ": the port is in use");
     }
   }

@@ -5,7 +5,6 @@ import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.supervisor.Home;
-import dev.hookline.standalone.supervisor.LogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ public final class LogsCommand implements Callable<Integer> {
     if (lines < 0) {
       throw HooklineException.error("-n must be 0 or more; got " + lines);
     }
-    Map<String, Path> logs = LogFiles.of(new Home(context.home()));
+    Map<String, Path> logs = new Home(context.home()).logFiles();
     Path file = logs.get(component);
     if (file == null) {
       throw HooklineException.error(

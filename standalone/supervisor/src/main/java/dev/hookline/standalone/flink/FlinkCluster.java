@@ -128,7 +128,7 @@ public final class FlinkCluster extends ProcessGroup {
   }
 
   @Override
-  protected List<ProcessService> members() {
+  public List<ProcessService> members() {
     List<ProcessService> members = new ArrayList<>(List.of(jobManager));
     members.addAll(taskManagers);
     return members;
@@ -143,8 +143,6 @@ public final class FlinkCluster extends ProcessGroup {
     private final DataDirectory directory;
     private final FlinkJob job;
     private int restPort;
-    private String portSetting = "the REST port";
-
     private Duration heartbeatTimeout = Duration.ofMillis(4_500);
     private int taskManagers = 1;
     private Optional<StackCredentials> tls = Optional.empty();
@@ -157,12 +155,9 @@ public final class FlinkCluster extends ProcessGroup {
 
     /**
      * Sets the REST port. The default 0 chooses a free port, which stays the same at every start.
-     *
-     * @param setting the name of the setting that chose it, for the error when it is in use
      */
-    public Builder restPort(int chosen, String setting) {
+    public Builder restPort(int chosen) {
       this.restPort = chosen;
-      this.portSetting = setting;
       return this;
     }
 
@@ -194,9 +189,7 @@ public final class FlinkCluster extends ProcessGroup {
     public FlinkCluster start() {
       FlinkCluster cluster =
           new FlinkCluster(
-              this,
-              directory.choosePort("flink", restPort, portSetting),
-              directory.choosePort("flink-rpc", 0, ""));
+              this, directory.choosePort("flink", restPort), directory.choosePort("flink-rpc", 0));
       cluster.begin();
       return cluster;
     }

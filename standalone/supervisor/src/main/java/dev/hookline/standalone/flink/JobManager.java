@@ -9,16 +9,15 @@ import java.util.List;
 
 /** The JobManager of a cluster in application mode. */
 final class JobManager extends ProcessService {
+  private static final String NAME = "flink-jobmanager";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterFiles files;
-  private final String url;
   private final FlinkClient rest;
 
   JobManager(ClusterFiles files, String url, FlinkClient rest) {
-    super("flink-jobmanager");
+    super(NAME, url, files.log(NAME));
     this.files = files;
-    this.url = url;
     this.rest = rest;
   }
 
@@ -42,16 +41,7 @@ final class JobManager extends ProcessService {
   /** Waits until the job is listed, in any state. */
   @Override
   protected void awaitReady(ChildProcess started) {
-    started.awaitReady("the job at " + url, () -> rest.job().value().isPresent(), START_TIMEOUT);
-  }
-
-  @Override
-  public String endpoint() {
-    return url;
-  }
-
-  @Override
-  public Path log() {
-    return files.log(name());
+    started.awaitReady(
+        "the job at " + endpoint(), () -> rest.job().value().isPresent(), START_TIMEOUT);
   }
 }

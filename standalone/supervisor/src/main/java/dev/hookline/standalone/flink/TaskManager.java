@@ -17,13 +17,13 @@ final class TaskManager extends ProcessService {
   private final String id;
   private final int heapMib;
   private final FlinkClient rest;
-  private final String url;
   private final BooleanSupplier jobManagerAlive;
   private volatile @Nullable Integer previousDataPort;
 
   /**
    * @param id the resource id
    * @param heapMib the JVM's heap: the task heap and the 64 MiB of Flink's own
+   * @param url the JobManager's address: a TaskManager has none for users
    * @param jobManagerAlive a start waits for the registration only while the JobManager is alive
    */
   TaskManager(
@@ -33,11 +33,10 @@ final class TaskManager extends ProcessService {
       String url,
       FlinkClient rest,
       BooleanSupplier jobManagerAlive) {
-    super("flink-" + id);
+    super("flink-" + id, url, files.log("flink-" + id));
     this.files = files;
     this.id = id;
     this.heapMib = heapMib;
-    this.url = url;
     this.rest = rest;
     this.jobManagerAlive = jobManagerAlive;
   }
@@ -70,7 +69,7 @@ final class TaskManager extends ProcessService {
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
-        "its registration at " + url,
+        "its registration at " + endpoint(),
         () -> {
           Integer dataPort = dataPort();
           return !jobManagerAlive.getAsBoolean()
@@ -81,16 +80,5 @@ final class TaskManager extends ProcessService {
 
   private @Nullable Integer dataPort() {
     return rest.taskManagers().value().map(ports -> ports.get(id)).orElse(null);
-  }
-
-  /** The JobManager's address: a TaskManager has none for users. */
-  @Override
-  public String endpoint() {
-    return url;
-  }
-
-  @Override
-  public Path log() {
-    return files.log(name());
   }
 }

@@ -6,7 +6,6 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.DirectoryLock;
-import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.File;
@@ -80,17 +79,9 @@ public final class DetachedSupervisor {
    */
   private static DirectoryLock lockLog(Home home) throws IOException {
     Files.createDirectories(home.logs());
-    try {
-      return DirectoryLock.take(home.directory().resolve("supervisor/starter"));
-    } catch (StandaloneException e) {
-      throw e.getCause() != null
-          ? e
-          : HooklineException.error(
-              "another 'up' is starting the stack in "
-                  + home.directory()
-                  + ": run this again to wait for it",
-              e);
-    }
+    return home.lock(
+        "supervisor/starter",
+        "another 'up' is starting the stack in %s: run this again to wait for it");
   }
 
   /**

@@ -3,13 +3,19 @@ package dev.hookline.standalone.supervisor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The directory of a local stack: the data of each component, {@code logs/}, {@code passwords/},
@@ -34,6 +40,39 @@ public record Home(Path directory) {
   /** The file by which the commands find the stack; may not exist yet. */
   public Path installationFile() {
     return directory.resolve("installation.yaml");
+  }
+
+  /** Returns the log files by component name; empty if no stack was started here. */
+  public Map<String, Path> logFiles() throws IOException {
+    Map<String, Path> logs = new TreeMap<>();
+    if (Files.isDirectory(logs())) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(logs(), "*.log")) {
+        for (Path file : files) {
+          logs.put(file.getFileName().toString().replaceFirst("\\.log$", ""), file);
+        }
+      }
+    }
+    Path jobManager = logs.get(LocalStack.JOB_MANAGER);
+    if (jobManager != null) {
+      logs.put("flink", jobManager);
+    }
+    return logs;
+  }
+
+  /**
+   * Locks a subdirectory.
+   *
+   * @param error the message if another process has the lock; {@code %s} stands for this home
+   */
+  DirectoryLock lock(String subdirectory, String error) {
+    try {
+      return DirectoryLock.take(directory.resolve(subdirectory));
+    } catch (StandaloneException e) {
+      if (e.getCause() != null) {
+        throw e; // such as a full disk
+      }
+      throw HooklineException.error(error.formatted(directory), e);
+    }
   }
 
   private Path stateFile() {

@@ -124,8 +124,7 @@ final class LocalStack implements AutoCloseable {
     for (ManagedService service :
         servers == null ? List.<ManagedService>of() : servers.services()) {
       if (service instanceof FlinkCluster cluster) {
-        processes.add(cluster.jobManager());
-        processes.addAll(cluster.taskManagers());
+        processes.addAll(cluster.members());
       } else {
         processes.add(service);
       }

@@ -71,10 +71,6 @@ public final class ServerGroup implements AutoCloseable {
     return get(ServerType.KAFKA, KafkaBroker.class);
   }
 
-  public PostgresServer postgres() {
-    return get(ServerType.POSTGRES, PostgresServer.class);
-  }
-
   public RedisServer redis() {
     return get(ServerType.REDIS, RedisServer.class);
   }
@@ -103,7 +99,7 @@ public final class ServerGroup implements AutoCloseable {
     // Not synchronized: the start takes seconds, and close() must not wait for it.
     FlinkCluster flink =
         FlinkCluster.builder(options.lib("flink"), options.directory, job)
-            .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting())
+            .restPort(options.port(ServerType.FLINK))
             .taskManagers(taskManagers)
             .mutualTls(credentials)
             .start();
@@ -177,21 +173,16 @@ public final class ServerGroup implements AutoCloseable {
               .broker
               .apply(
                   KafkaBroker.builder(options.lib("kafka"), options.directory)
-                      .port(options.port(type), type.portSetting()))
+                      .port(options.port(type)))
               .start();
       case REDIS ->
           RedisServer.start(
-              options.directory,
-              options.port(type),
-              type.portSetting(),
-              password(Password.REDIS),
-              options.progress);
+              options.directory, options.port(type), password(Password.REDIS), options.progress);
       case POSTGRES ->
           PostgresServer.start(
               options.directory, options.port(type), password(Password.OUTBOX), options.progress);
       case CLICKHOUSE ->
-          EmbeddedClickHouse.start(
-              options.directory, options.port(type), type.portSetting(), options.backups);
+          EmbeddedClickHouse.start(options.directory, options.port(type), options.backups);
       case FLINK -> throw new IllegalArgumentException(type.label() + " is not started here");
     };
   }

@@ -63,7 +63,7 @@ public final class ServerProcess extends ProcessService {
   private final Launch launch;
 
   private ServerProcess(Program program, Launch launch) {
-    super(launch.name());
+    super(launch.name(), launch.endpoint(), launch.log());
     this.program = program;
     this.launch = launch;
   }
@@ -96,15 +96,5 @@ public final class ServerProcess extends ProcessService {
         "status 200 from " + launch.admin() + program.healthPath,
         () -> Health.ofHttp(URI.create(launch.admin()), program.healthPath).isUp(),
         START_TIMEOUT);
-  }
-
-  @Override
-  public String endpoint() {
-    return launch.endpoint();
-  }
-
-  @Override
-  public Path log() {
-    return launch.log();
   }
 }

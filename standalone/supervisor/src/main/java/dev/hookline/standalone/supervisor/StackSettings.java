@@ -1,5 +1,7 @@
 package dev.hookline.standalone.supervisor;
 
+import static dev.hookline.standalone.servers.LoopbackPort.portVariable;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
@@ -19,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -172,11 +173,10 @@ public final class StackSettings {
     Password.prepareAll(directory, context.environment());
     if (context.environment().getOrDefault(portVariable("gateway"), "").isBlank()) {
       // A proxy or a tunnel forwards to the gateway's port, so that port must not change.
-      directory.requireStoredPortFree("gateway", portVariable("gateway"));
+      directory.requireStoredPortFree("gateway");
     }
     for (String component : PORTS) {
-      String variable = portVariable(component);
-      ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
+      ports.put(component, directory.choosePort(component, fixedPort(portVariable(component))));
     }
     credentials().prepare();
     ConnectionStore.in(context.home()).replaceDemoSecrets();
@@ -214,11 +214,6 @@ public final class StackSettings {
   /** Why the stack runs without Redis; empty if it has one. */
   Optional<String> redisUnavailableReason() {
     return redisUnavailableReason;
-  }
-
-  /** The variable that fixes a port. */
-  public static String portVariable(String component) {
-    return "HOOKLINE_" + component.toUpperCase(Locale.ROOT) + "_PORT";
   }
 
   private int fixedPort(String variable) {

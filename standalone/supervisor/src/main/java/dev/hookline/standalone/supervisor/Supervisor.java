@@ -12,7 +12,6 @@ import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.ManagedService;
-import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,7 +82,7 @@ public final class Supervisor implements AutoCloseable {
    *
    * @param gatewayConfig the gateway's configuration file
    * @param terminal gets the steps of the start and of the stop
-   * @return the running stack; its job may have failed to run, see {@link #jobFailure}
+   * @return the running stack; its job may have failed to run, see {@link #requireJob}
    * @throws HooklineException when another stack is up in the same home, or a component does not
    *     start; then what was started is stopped
    */
@@ -101,7 +100,11 @@ public final class Supervisor implements AutoCloseable {
       CliContext context, Path gatewayConfig, Terminal terminal, Consumer<String> step) {
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     Home home = new Home(context.home());
-    DirectoryLock lock = lock(home);
+    // A separate lock, because ServerGroup does not hold its lock while ports are chosen.
+    DirectoryLock lock =
+        home.lock(
+            "supervisor",
+            "a stack is up in %s: stop it with 'hookline down', or set HOOKLINE_HOME");
     Supervisor supervisor;
     try {
       settings.prepare(step);
@@ -123,25 +126,6 @@ public final class Supervisor implements AutoCloseable {
     } catch (RuntimeException e) {
       supervisor.stop(Phase.FAILED, FailureLine.of(e), e);
       throw e;
-    }
-  }
-
-  /**
-   * Takes a separate lock, because {@link ServerGroup} does not hold its lock while ports are
-   * chosen.
-   */
-  private static DirectoryLock lock(Home home) {
-    try {
-      return DirectoryLock.take(home.directory().resolve("supervisor"));
-    } catch (StandaloneException e) {
-      if (e.getCause() != null) {
-        throw e; // such as a full disk
-      }
-      throw HooklineException.error(
-          "a stack is up in "
-              + home.directory()
-              + ": stop it with 'hookline down', or set HOOKLINE_HOME",
-          e);
     }
   }
 
@@ -208,11 +192,6 @@ public final class Supervisor implements AutoCloseable {
     return installation;
   }
 
-  /** Returns the client of Flink's REST API. */
-  public FlinkClient flinkRest() {
-    return flinkRest;
-  }
-
   /** Flink's processes, to be killed or paused. */
   public FlinkCluster flink() {
     return stack.flink();
@@ -228,9 +207,13 @@ public final class Supervisor implements AutoCloseable {
     return stack.processes();
   }
 
-  /** Why the job did not run when the stack was started, in one line; empty when it ran. */
-  public Optional<String> jobFailure() {
-    return jobFailure;
+  /** Returns this stack if its job ran after the start. Otherwise stops the stack, and throws. */
+  public Supervisor requireJob() {
+    if (jobFailure.isPresent()) {
+      close();
+      throw HooklineException.error(StackState.JOB_FAILURE + jobFailure.get());
+    }
+    return this;
   }
 
   public void awaitClosed() throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.hookline.standalone.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ class EnvironmentPageTest {
       }
     }
     for (String component : StackSettings.PORTS) {
-      variables.add(StackSettings.portVariable(component));
+      variables.add(LoopbackPort.portVariable(component));
     }
     return variables;
   }

@@ -48,7 +48,7 @@ public final class CheckpointKill {
    * @param failed whether Flink lists the checkpoint as failed
    * @param recovery the time from the kill to the next completed checkpoint
    */
-  public record Kill(String taskManager, long checkpoint, boolean failed, Duration recovery) {}
+  public record Kill(boolean failed, Duration recovery) {}
 
   /**
    * Waits for a checkpoint in progress, kills the TaskManager, and waits for the next completed
@@ -70,8 +70,6 @@ public final class CheckpointKill {
     PendingKill kill = killDuringCheckpoint();
     Instant recovered = recovered(kill);
     return new Kill(
-        kill.taskManager(),
-        kill.checkpoint(),
         status(flink, kill.checkpoint()).filter("FAILED"::equals).value().isPresent(),
         Duration.between(kill.at(), recovered));
   }

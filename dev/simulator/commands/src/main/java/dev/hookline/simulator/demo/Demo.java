@@ -99,7 +99,7 @@ public final class Demo {
       Installation installation = stack.installation();
       CheckpointKill kill =
           new CheckpointKill(
-              stack.flinkRest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
+              stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
       DemoReport report = sendAndCheck(installation, kill);
       DeliveryFigures figures = DeliveryFigures.read(installation, ORG);
       report.json().set("delivery", figures.toJson());
@@ -129,20 +129,14 @@ public final class Demo {
   static Supervisor start(CliContext context, Terminal terminal) {
     // Names may be shown, because they are simulated or come from a clone on this machine.
     // The second TaskManager takes over when the demo kills the first.
-    Supervisor stack =
-        Supervisor.start(
+    return Supervisor.start(
             context
                 .withDefault("HOOKLINE_PEOPLE", "visible")
                 .withDefault(StackSettings.OPEN_CONSOLE, "true")
                 .withDefault(StackSettings.TASK_MANAGERS, "2"),
             context.root().resolve("conf/demo.yaml"),
-            terminal);
-    Optional<String> failure = stack.jobFailure();
-    if (failure.isPresent()) {
-      stack.close();
-      throw HooklineException.error("the job does not run: " + failure.get());
-    }
-    return stack;
+            terminal)
+        .requireJob();
   }
 
   /**

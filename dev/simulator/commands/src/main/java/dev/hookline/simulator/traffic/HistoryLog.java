@@ -44,10 +44,6 @@ public final class HistoryLog implements AutoCloseable {
     }
   }
 
-  public Path file() {
-    return file;
-  }
-
   /** Records a delivery before its first attempt. Idempotent. */
   public synchronized void spec(DeliverySpec spec) {
     if (specs.putIfAbsent(spec.identity(), spec) == null) {

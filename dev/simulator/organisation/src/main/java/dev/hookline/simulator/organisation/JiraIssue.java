@@ -41,10 +41,6 @@ public final class JiraIssue {
     return TIME.format(at);
   }
 
-  public long id() {
-    return id;
-  }
-
   /** Returns the key, such as {@code SHOP-12}. */
   public String key() {
     return key;

@@ -21,10 +21,6 @@ public final class JiraProject {
     this.id = organisation.nextId();
   }
 
-  public long id() {
-    return id;
-  }
-
   /**
    * Creates an issue.
    *

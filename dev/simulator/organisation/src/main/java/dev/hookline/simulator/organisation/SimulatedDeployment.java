@@ -29,10 +29,6 @@ public final class SimulatedDeployment {
     return id;
   }
 
-  public String sha() {
-    return sha;
-  }
-
   /**
    * Adds a status.
    *

@@ -33,11 +33,6 @@ public final class SimulatedWorkflowRun {
     request(at);
   }
 
-  /** Returns the numeric id, which is the same for all attempts. */
-  public long id() {
-    return id;
-  }
-
   public void start(Instant at) {
     send(at, "in_progress", "in_progress", null);
   }

@@ -15,10 +15,6 @@ public final class Team {
     this.slug = slug;
   }
 
-  public long id() {
-    return id;
-  }
-
   public void add(User member, Instant at) {
     membership("added", member, at);
   }

@@ -39,7 +39,6 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   private static final String NAME = "clickhouse";
   private static final String DATABASE = "hookline";
-  private static final String HOST = "127.0.0.1";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final int PING_TIMEOUT_MILLIS = 2000;
   private static final long MAX_ANALYST_MEMORY_BYTES = 4_000_000_000L;
@@ -48,7 +47,6 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private final int port;
   private final Path library;
   private final BackupAccess backups;
-  private final Path log;
   private final Path pidFile;
   private final boolean forTests;
   private final Map<Password, String> passwords = new EnumMap<>(Password.class);
@@ -61,14 +59,13 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
       Path pidFile,
       String backups,
       boolean forTests) {
-    super(NAME);
+    super(NAME, "http://127.0.0.1:" + port, log.toAbsolutePath());
     Password.prepareAll(stack, Map.of());
     UsersXml.USERS.forEach(user -> passwords.put(user, user.read(stack)));
     this.directory = directory.toAbsolutePath();
     this.port = port;
     this.backups = new BackupAccess(backups);
     this.library = ChdbLibrary.fetch();
-    this.log = log.toAbsolutePath();
     this.pidFile = pidFile.toAbsolutePath();
     this.forTests = forTests;
   }
@@ -78,28 +75,18 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
    * cover the database {@code hookline}. Downloads the engine if it is not in the cache.
    *
    * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
-   * @param portSetting the setting that chose the port, for the error if it is in use
+   * @param backups an absolute folder, or an http(s) URL of S3
    * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within 5
    *     minutes
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException on another platform than
    *     linux-x64, or if npm is needed and missing
    */
-  public static EmbeddedClickHouse start(DataDirectory stack, int port, String portSetting) {
-    return start(stack, port, portSetting, stack.backups().toString());
-  }
-
-  /**
-   * Like {@link #start(DataDirectory, int, String)}, with another place for backups.
-   *
-   * @param backups an absolute folder, or an http(s) URL of S3
-   */
-  public static EmbeddedClickHouse start(
-      DataDirectory stack, int port, String portSetting, String backups) {
+  public static EmbeddedClickHouse start(DataDirectory stack, int port, String backups) {
     return started(
         new EmbeddedClickHouse(
             stack,
             stack.data(NAME),
-            stack.choosePort(NAME, port, portSetting),
+            stack.choosePort(NAME, port),
             stack.log(NAME),
             stack.pidFile(NAME),
             backups,
@@ -144,12 +131,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   @Override
   public String httpUrl() {
-    return "http://" + HOST + ":" + port;
-  }
-
-  @Override
-  public String endpoint() {
-    return httpUrl();
+    return endpoint();
   }
 
   /** The only folder or S3 URL where it can keep backups. */
@@ -188,17 +170,12 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   }
 
   @Override
-  public Path log() {
-    return log;
-  }
-
-  @Override
   protected ChildProcess launch() {
     writeConfiguration();
     // A backup fails if the working directory was deleted.
     return ChildProcess.builder(NAME, command())
         .workingDirectory(Path.of("/"))
-        .log(log)
+        .log(log())
         .pidFile(pidFile)
         .start();
   }

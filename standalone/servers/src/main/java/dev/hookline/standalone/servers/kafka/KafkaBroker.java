@@ -34,20 +34,20 @@ public final class KafkaBroker extends ProcessService {
   private final Path config;
   private final Path logDirs;
 
-  private KafkaBroker(Builder options) {
-    super(options.identity.brokerName());
+  private KafkaBroker(Builder options, String name, int port) {
+    super(name, "127.0.0.1:" + port, options.directory.log(name));
     DataDirectory directory = options.directory;
     BrokerIdentity identity = options.identity;
     this.jvm = new JavaServer(name(), options.lib, directory, directory.data(name()));
     this.heapMib = options.heapMib;
-    this.port = directory.choosePort(name(), options.port, options.portSetting);
+    this.port = port;
     // Brokers with the same directory are one cluster. An id has 22 characters of Base64.
     UUID directoryHash = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
     this.clusterId = directoryHash.toString().replace("-", "").substring(0, 22);
     this.logDirs = directory.data(name()).resolve("data");
     Map<Integer, Integer> controllers =
         identity.controllerPorts().isEmpty()
-            ? Map.of(identity.node(), directory.choosePort("kafka-controller", 0, ""))
+            ? Map.of(identity.node(), directory.choosePort("kafka-controller", 0))
             : identity.controllerPorts();
     Map<String, Object> values = new HashMap<>(identity.settings(controllers));
     values.put("listeners", options.listeners(port, "127.0.0.1", options.proxiedPort));
@@ -82,16 +82,6 @@ public final class KafkaBroker extends ProcessService {
   /** The address for clients, such as {@code 127.0.0.1:9092}. */
   public String bootstrapServers() {
     return endpoint();
-  }
-
-  @Override
-  public String endpoint() {
-    return "127.0.0.1:" + port;
-  }
-
-  @Override
-  public Path log() {
-    return jvm.directory().log(name());
   }
 
   @Override
@@ -137,7 +127,6 @@ public final class KafkaBroker extends ProcessService {
     private final Path lib;
     private final DataDirectory directory;
     private int port;
-    private String portSetting = "the broker's port";
     private int heapMib = 256;
     private String password = "";
     private int proxiedPort;
@@ -150,14 +139,9 @@ public final class KafkaBroker extends ProcessService {
       this.directory = directory;
     }
 
-    /**
-     * The port for clients; 0, the default, for a free one, the same at every start.
-     *
-     * @param setting the setting that chose the port, for the error if it is in use
-     */
-    public Builder port(int chosen, String setting) {
+    /** The port for clients; 0, the default, for a free one, the same at every start. */
+    public Builder port(int chosen) {
       this.port = chosen;
-      this.portSetting = setting;
       return this;
     }
 
@@ -197,7 +181,8 @@ public final class KafkaBroker extends ProcessService {
     }
 
     KafkaBroker prepare() {
-      return new KafkaBroker(this);
+      String name = identity.brokerName();
+      return new KafkaBroker(this, name, directory.choosePort(name, port));
     }
 
     private String listeners(int clientPort, String proxyHost, int proxyPort) {

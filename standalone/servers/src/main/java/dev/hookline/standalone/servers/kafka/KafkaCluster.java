@@ -32,7 +32,7 @@ public final class KafkaCluster extends ProcessGroup {
   public static KafkaCluster start(Path lib, DataDirectory directory, int size, int heapMib) {
     TreeMap<Integer, Integer> controllers = new TreeMap<>();
     for (int node = 1; node <= size; node++) {
-      controllers.put(node, directory.choosePort("kafka-controller-" + node, 0, ""));
+      controllers.put(node, directory.choosePort("kafka-controller-" + node, 0));
     }
     KafkaCluster cluster =
         new KafkaCluster(
@@ -46,11 +46,6 @@ public final class KafkaCluster extends ProcessGroup {
                 .toList());
     cluster.begin();
     return cluster;
-  }
-
-  /** The addresses of all brokers. */
-  public String bootstrapServers() {
-    return brokers.stream().map(KafkaBroker::endpoint).collect(Collectors.joining(","));
   }
 
   /** The broker with this node id, from 1. */
@@ -69,13 +64,14 @@ public final class KafkaCluster extends ProcessGroup {
     return brokers.stream().filter(ManagedService::isAlive).count() > brokers.size() / 2;
   }
 
+  /** The addresses of all brokers. */
   @Override
   public String endpoint() {
-    return bootstrapServers();
+    return brokers.stream().map(KafkaBroker::endpoint).collect(Collectors.joining(","));
   }
 
   @Override
-  protected List<KafkaBroker> members() {
+  public List<KafkaBroker> members() {
     return brokers;
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.process.BoundedWait;
@@ -26,6 +25,7 @@ import java.util.stream.Stream;
  * superuser.
  */
 public final class PostgresServer extends ProcessService {
+  private static final String NAME = "postgres";
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
   /**
@@ -55,7 +55,7 @@ public final class PostgresServer extends ProcessService {
 
   private PostgresServer(DataDirectory directory, int port, PostgresProgram program)
       throws IOException {
-    super(ServerType.POSTGRES.label());
+    super(NAME, url(port), directory.log(NAME));
     this.directory = directory;
     this.port = port;
     bin = program.bin();
@@ -70,8 +70,7 @@ public final class PostgresServer extends ProcessService {
    */
   public static PostgresServer start(
       DataDirectory directory, int port, String password, Consumer<String> progress) {
-    int chosen =
-        directory.choosePort(ServerType.POSTGRES.label(), port, ServerType.POSTGRES.portSetting());
+    int chosen = directory.choosePort(NAME, port);
     try {
       PostgresServer server =
           new PostgresServer(
@@ -126,16 +125,6 @@ public final class PostgresServer extends ProcessService {
   /** The URL of the server on a port. */
   public static String url(int port) {
     return "postgresql://127.0.0.1:" + port + "/hookline";
-  }
-
-  @Override
-  public String endpoint() {
-    return url(port);
-  }
-
-  @Override
-  public Path log() {
-    return directory.log(name());
   }
 
   private Path data() {

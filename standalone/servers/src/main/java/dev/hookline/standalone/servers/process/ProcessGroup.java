@@ -12,7 +12,7 @@ import java.util.List;
  */
 public abstract class ProcessGroup implements ManagedService {
   /** The processes, in the order of their start. */
-  protected abstract List<? extends ProcessService> members();
+  public abstract List<? extends ProcessService> members();
 
   /** Writes the files that the processes need; called before each start. */
   protected abstract void prepare();

@@ -2,14 +2,19 @@ package dev.hookline.standalone.servers.process;
 
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.process.ChildProcess.Signal;
+import java.nio.file.Path;
 
 /** A service that is one process. Its factory method calls {@link #begin()}. */
 public abstract class ProcessService implements ManagedService {
   private final String name;
+  private final String endpoint;
+  private final Path log;
   private volatile ChildProcess child;
 
-  protected ProcessService(String name) {
+  protected ProcessService(String name, String endpoint, Path log) {
     this.name = name;
+    this.endpoint = endpoint;
+    this.log = log;
   }
 
   /** Starts the process without waiting; called again for a restart. */
@@ -53,6 +58,16 @@ public abstract class ProcessService implements ManagedService {
   @Override
   public final String name() {
     return name;
+  }
+
+  @Override
+  public final String endpoint() {
+    return endpoint;
+  }
+
+  @Override
+  public final Path log() {
+    return log;
   }
 
   @Override

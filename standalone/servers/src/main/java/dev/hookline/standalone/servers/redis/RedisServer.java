@@ -35,7 +35,7 @@ public final class RedisServer extends ProcessService {
   private final boolean hasPassword;
 
   private RedisServer(DataDirectory directory, int port, RedisProgram program, String password) {
-    super("redis");
+    super("redis", "redis://127.0.0.1:" + port, directory.log("redis"));
     this.directory = directory;
     this.port = port;
     this.program = program;
@@ -60,26 +60,21 @@ public final class RedisServer extends ProcessService {
 
   /** Starts a server for tests: on a free port, and without a password. */
   public static RedisServer start(DataDirectory directory) {
-    return start(directory, 0, "the port of Redis", "", System.err::println);
+    return start(directory, 0, "", System.err::println);
   }
 
   /**
    * Starts a server and waits until it responds.
    *
    * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
-   * @param portSetting the setting that chose the port, for the error if it is in use
    * @param password empty for none
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if there is no
    *     redis-server and it cannot be downloaded
    * @throws StandaloneException if it does not respond
    */
   public static RedisServer start(
-      DataDirectory directory,
-      int port,
-      String portSetting,
-      String password,
-      Consumer<String> progress) {
-    int chosen = directory.choosePort("redis", port, portSetting);
+      DataDirectory directory, int port, String password, Consumer<String> progress) {
+    int chosen = directory.choosePort("redis", port);
     RedisProgram program = RedisProgram.find(CacheDirectory.path(), progress);
     RedisServer server = new RedisServer(directory, chosen, program, password);
     server.begin();
@@ -88,17 +83,7 @@ public final class RedisServer extends ProcessService {
 
   /** The URL for clients, such as {@code redis://127.0.0.1:6379}. */
   public String url() {
-    return "redis://127.0.0.1:" + port;
-  }
-
-  @Override
-  public String endpoint() {
-    return url();
-  }
-
-  @Override
-  public Path log() {
-    return directory.log(name());
+    return endpoint();
   }
 
   @Override

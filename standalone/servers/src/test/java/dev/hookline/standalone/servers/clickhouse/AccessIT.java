@@ -38,7 +38,8 @@ class AccessIT {
 
   @BeforeAll
   static void start() {
-    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    DataDirectory stack = new DataDirectory(home);
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
     writer = RawHttp.writer(server);
     analyst = as(Password.ANALYST);
     auditor = as(Password.AUDITOR);

@@ -57,7 +57,7 @@ class RedisServerIT {
   void withAPasswordItServesOnlyThoseWhoGiveIt() {
     String password = "a \"quoted\" password";
     DataDirectory directory = new DataDirectory(temp);
-    try (RedisServer redis = RedisServer.start(directory, 0, "", password, line -> {});
+    try (RedisServer redis = RedisServer.start(directory, 0, password, line -> {});
         Jedis client = new Jedis(URI.create(redis.url()), 120_000)) {
       assertThatThrownBy(() -> client.get("claim")).hasMessageContaining("NOAUTH");
       assertThatThrownBy(() -> client.auth("wrong")).hasMessageContaining("WRONGPASS");
@@ -72,8 +72,7 @@ class RedisServerIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       DataDirectory directory = new DataDirectory(temp);
-      assertThatThrownBy(
-              () -> RedisServer.start(directory, port, "HOOKLINE_REDIS_PORT", "", line -> {}))
+      assertThatThrownBy(() -> RedisServer.start(directory, port, "", line -> {}))
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("127.0.0.1:" + port)
           .hasMessageContaining("HOOKLINE_REDIS_PORT")
