@@ -37,7 +37,7 @@ class TestCommandTest {
         @Test void adds() { Assertions.assertEquals(0, Integer.getInteger("items", 0), "items"); }
         @Test void survives() { if (Boolean.getBoolean("exit")) Runtime.getRuntime().halt(0); }
       }
-      class PriceTest {
+      class TaxTest {
         @Property(seed = "42", tries = 5)
         boolean rounds(@ForAll int price) { return !Boolean.getBoolean("hookline.containers"); }
       }
@@ -144,7 +144,7 @@ class TestCommandTest {
     assertThat(run.output())
         .contains("FAILED CartTest > adds()", "items ==> expected: <0> but was: <3>")
         .contains("./hookline test CartTest -Ditems=3 -Dhookline.containers=true")
-        .containsSubsequence("FAILED PriceTest > rounds", "seed 42")
+        .containsSubsequence("FAILED TaxTest > rounds", "seed 42")
         .contains("full log: " + checkout.toRealPath() + "/target/tests/shop/apps-shop/output.log")
         .endsWith("\n3 passed, 3 failed, 2 skipped\n");
     assertThat(run.exitCode()).isEqualTo(1);
