@@ -19,7 +19,7 @@ import java.util.Map;
 record JvmRun(Path log, List<Result> results, List<Result> flaky) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Reads a directory. If the JVM ended early, the results have one more failure for that. */
+  /** Reads a directory. If the JVM ended early or found no test, that is one more failure. */
   static JvmRun read(Path directory) throws IOException {
     Map<String, Result> latest = new LinkedHashMap<>();
     List<Result> flaky = new ArrayList<>();
@@ -41,23 +41,24 @@ record JvmRun(Path log, List<Result> results, List<Result> flaky) {
             .filter(result -> result.status() == Status.STARTED)
             .reduce((outer, inner) -> inner)
             .orElse(null);
+    String crash =
+        exitCode.equals("124")
+            ? "The JVM did not end within its time limit."
+            : "The JVM ended unexpectedly, with exit code " + exitCode + ".";
+    String jvm = directory.getFileName().toString();
+    boolean hasFailure = results.stream().anyMatch(result -> result.status() == Status.FAILED);
     if (running != null) {
-      results.add(crash(running.className(), running.name(), exitCode));
-    } else if (!exitCode.equals("0")
-        && results.stream().noneMatch(result -> result.status() == Status.FAILED)) {
-      results.add(crash(directory.getFileName().toString(), "", exitCode));
+      results.add(failure(running.className(), running.name(), crash));
+    } else if (!hasFailure && !exitCode.equals("0")) {
+      results.add(failure(jvm, "", crash));
+    } else if (!hasFailure && results.stream().noneMatch(Result::isTest)) {
+      results.add(failure(jvm, "", "The launcher found no test."));
     }
     return new JvmRun(directory.resolve("output.log"), results, flaky);
   }
 
-  private static Result crash(String className, String name, String exitCode) {
-    String text =
-        switch (exitCode) {
-          case "2" -> "The launcher found no test, or rejected its arguments.";
-          case "124" -> "The JVM did not end within its time limit.";
-          default -> "The JVM ended unexpectedly, with exit code " + exitCode + ".";
-        };
-    return new Result("crash", className, name, false, Status.FAILED, 0, text);
+  private static Result failure(String className, String name, String text) {
+    return new Result("", className, name, false, Status.FAILED, 0, text);
   }
 
   List<Result> failures() {

@@ -63,7 +63,7 @@ public final class Summary {
     if (failed > MAX_FAILURES) {
       out.printf("The logs have %d more failures.%n", failed - MAX_FAILURES);
     } else if (passed + failed == 0) {
-      out.println("No test has run.");
+      out.println("All tests were skipped.");
     }
     out.printf("%d passed, %d failed, %d skipped%n", passed, failed, tests(Status.SKIPPED).count());
     return passed > 0 && failed == 0;
