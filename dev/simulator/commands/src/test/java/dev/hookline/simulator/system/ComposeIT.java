@@ -24,7 +24,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * makes some) and the right to kill the processes of containers. It has a project, ports and
  * volumes of its own, and removes them.
  */
-@EnabledIfSystemProperty(named = "hookline.containers", matches = "true")
+@EnabledIfSystemProperty(
+    named = "hookline.containers",
+    matches = "true",
+    disabledReason = "needs Docker: ./hookline test --long --containers")
 class ComposeIT {
 
   private static final Duration UP = Duration.ofMinutes(20);
