@@ -155,8 +155,11 @@ class CrashIT {
     server.kill();
     try (var other = new ServerSocket(server.port(), 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(server::restart)
-          .hasMessageContainingAll(
-              "ended with exit code 1", "already in use: 127.0.0.1:" + other.getLocalPort());
+          .hasMessageContainingAll("ended with exit code 1", server.log().toString());
+      // The engine logs in the background. Its stack trace may push this out of the message's tail.
+      assertThat(server.log())
+          .content(StandardCharsets.ISO_8859_1)
+          .contains("already in use: 127.0.0.1:" + other.getLocalPort());
     } finally {
       server.restart();
     }
