@@ -235,7 +235,14 @@ class ScriptTest {
       assertThat(callOfJava(command.split(" "))).as(command).contains("-XX:TieredStopAtLevel=1");
     }
     for (String command :
-        List.of("audit", "--installation FILE audit --json", "rebuild", "bench", "chaos")) {
+        List.of(
+            "audit",
+            "--installation FILE audit --json",
+            "rebuild",
+            "recover",
+            "erase ada",
+            "bench",
+            "chaos")) {
       assertThat(callOfJava(command.split(" "))).as(command).doesNotContain("TieredStopAtLevel=1");
     }
   }
