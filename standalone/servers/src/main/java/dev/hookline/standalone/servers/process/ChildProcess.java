@@ -279,12 +279,22 @@ public final class ChildProcess implements AutoCloseable {
         long logStart = Files.exists(log) ? Files.size(log) : 0;
         ChildProcess child = new ChildProcess(this, logStart, ProcessStarter.start(builder));
         if (pidFile != null) {
-          Files.createDirectories(pidFile.toAbsolutePath().getParent());
-          Files.writeString(pidFile, child.pid() + "\n");
+          writePidFile(child, pidFile);
         }
         return child;
       } catch (IOException e) {
         throw new StandaloneException("cannot start " + name + ": " + e.getMessage(), e);
+      }
+    }
+
+    /** Kills the child if this fails, as on a full disk: it would keep its ports from a retry. */
+    private static void writePidFile(ChildProcess child, Path file) throws IOException {
+      try {
+        Files.createDirectories(file.toAbsolutePath().getParent());
+        Files.writeString(file, child.pid() + "\n");
+      } catch (IOException e) {
+        child.kill();
+        throw e;
       }
     }
   }

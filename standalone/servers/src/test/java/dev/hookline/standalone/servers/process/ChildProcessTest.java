@@ -34,6 +34,20 @@ class ChildProcessTest {
   }
 
   @Test
+  void aStartThatCannotWriteItsPidFileLeavesNoProcess() {
+    ChildProcess.Builder builder =
+        ChildProcess.builder("sleeper", List.of("sleep", "901"))
+            .log(directory.resolve("log"))
+            .pidFile(directory);
+    assertThatThrownBy(builder::start).isInstanceOf(StandaloneException.class);
+    assertThat(
+            ProcessHandle.current()
+                .children()
+                .flatMap(child -> child.info().commandLine().stream()))
+        .noneMatch(command -> command.endsWith("sleep 901"));
+  }
+
+  @Test
   void diesWithItsStarterEvenWhenThatIsKilled() throws IOException {
     Path pidFile = directory.resolve("grandchild.pid");
     ChildProcess starter =
