@@ -3,6 +3,7 @@ package dev.hookline.standalone.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
@@ -92,7 +93,9 @@ public final class UpCommand implements Callable<Integer> {
               .orElseThrow(
                   () ->
                       HooklineException.error("the stack has just ended: run 'hookline up' again"));
-      return report(terminal, DetachedSupervisor.await(home, supervisor, terminal));
+      StackState state = DetachedSupervisor.await(home, supervisor, terminal);
+      requireProcesses(state, home);
+      return report(terminal, state);
     }
     context = context.withDefault("HOOKLINE_BACKUP_INTERVAL", "1d");
     if (detach) {
@@ -118,6 +121,22 @@ public final class UpCommand implements Callable<Integer> {
       throw HooklineException.checkFailed(
           "ClickHouse runs, but its data is gone (%s is missing): run 'hookline down', 'hookline up' and 'hookline recover'"
               .formatted(database));
+    }
+  }
+
+  /** Also asks the operating system, because a supervisor cannot write its state to a full disk. */
+  private static void requireProcesses(StackState state, Home home) {
+    List<String> missing =
+        state.processes().stream()
+            .filter(
+                process ->
+                    !process.state().equals("up") || ProcessHandle.of(process.pid()).isEmpty())
+            .map(LocalProcess::name)
+            .toList();
+    if (!missing.isEmpty()) {
+      throw HooklineException.checkFailed(
+          "these processes are not up: %s. The supervisor restarts them, except during 'hookline recover'. Check the free space in %s, and read %s"
+              .formatted(String.join(", ", missing), home.directory(), home.supervisorLog()));
     }
   }
 

@@ -36,7 +36,8 @@ final class Watchdog implements AutoCloseable {
    * Starts to watch.
    *
    * @param mustStayStopped whether the process with a given name must be killed and not restarted
-   * @param onChange called when a process dies, is stopped, or is up again
+   * @param onChange called when a process dies, is stopped, or is up again. If it throws, as on a
+   *     full disk, it is called again until it succeeds.
    */
   Watchdog(List<ManagedService> services, Predicate<String> mustStayStopped, Runnable onChange) {
     this.mustStayStopped = mustStayStopped;
@@ -91,15 +92,37 @@ final class Watchdog implements AutoCloseable {
     private final ManagedService service;
     private Duration backoff = Duration.ZERO;
     private long notBeforeNanos;
+    private boolean reportFailed;
 
     Restarter(ManagedService service) {
       this.service = service;
     }
 
-    /**
-     * Restarts the process if it is dead. Never throws, because that would end the periodic check.
-     */
+    /** Restarts the process if it is dead. Never throws: that would end the periodic check. */
     void check() {
+      try {
+        if (reportFailed) {
+          report();
+        }
+        restartIfDead();
+      } catch (RuntimeException e) {
+        LOG.error("the check of {} failed, and is repeated", service.name(), e);
+      }
+    }
+
+    private void report() {
+      try {
+        onChange.run();
+        reportFailed = false;
+      } catch (RuntimeException e) {
+        if (!reportFailed) {
+          LOG.warn("cannot record the state of {}: {}", service.name(), e.getMessage());
+        }
+        reportFailed = true;
+      }
+    }
+
+    private void restartIfDead() {
       if (!stopping && mustStayStopped.test(service.name())) {
         keepStopped();
         return;
@@ -109,10 +132,10 @@ final class Watchdog implements AutoCloseable {
       }
       if (stopped.remove(service.name())) {
         restarting.add(service.name());
-        onChange.run();
+        report();
       } else if (restarting.add(service.name())) {
         LOG.warn("{} died; restarting it", service.name());
-        onChange.run();
+        report();
       }
       if (!backoff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
         return;
@@ -122,7 +145,7 @@ final class Watchdog implements AutoCloseable {
         backoff = Duration.ZERO;
         restarting.remove(service.name());
         LOG.warn("{} is up again (pid {})", service.name(), service.pid());
-        onChange.run();
+        report();
       } catch (RuntimeException e) {
         backoff = backoff.isZero() ? INITIAL_BACKOFF : capped(backoff.multipliedBy(2));
         notBeforeNanos = System.nanoTime() + backoff.toNanos();
@@ -143,7 +166,7 @@ final class Watchdog implements AutoCloseable {
         }
         if (stopped.add(service.name())) {
           LOG.warn("{} is stopped for 'hookline recover'", service.name());
-          onChange.run();
+          report();
         }
       } catch (RuntimeException e) {
         LOG.warn("{} did not stop: {}", service.name(), e.getMessage());

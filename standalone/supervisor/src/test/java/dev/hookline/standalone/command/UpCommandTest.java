@@ -38,6 +38,10 @@ class UpCommandTest {
   }
 
   private void writeState(String message) throws Exception {
+    writeState(message, ProcessHandle.current().pid());
+  }
+
+  private void writeState(String message, long clickHousePid) throws Exception {
     StackState state =
         new StackState(
             Phase.READY,
@@ -45,7 +49,7 @@ class UpCommandTest {
             ProcessRef.self(),
             "/opt/former",
             home.resolve("gateway.yaml").toString(),
-            List.of(new LocalProcess("clickhouse", "up", 1)));
+            List.of(new LocalProcess("clickhouse", "up", clickHousePid)));
     Files.write(home.resolve("state.json"), new ObjectMapper().writeValueAsBytes(state));
   }
 
@@ -97,6 +101,17 @@ class UpCommandTest {
     assertThat(CommandRun.of(home, environment, "up").err())
         .contains(StackState.JOB_FAILURE)
         .doesNotContain("an old timeout");
+  }
+
+  @Test
+  void aDeadProcessIsNotUpEvenIfTheStateFileSaysSo() throws Exception {
+    Process dead = new ProcessBuilder("true").start();
+    dead.waitFor();
+    writeState("", dead.pid());
+    CommandRun run = CommandRun.of(home, "up");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("not up: clickhouse", "free space");
   }
 
   @Test

@@ -5,11 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -110,6 +113,26 @@ class WatchdogTest {
       await("both changes to be reported").atMost(TIMEOUT).until(() -> changes.get() == 2);
       assertThat(watch.isRestarting("one")).isFalse();
       assertThat(two.restarts).hasValue(0);
+    }
+  }
+
+  @Test
+  void aFullDiskStopsNoRestartAndTheStateIsRecordedOnceThereIsSpace() {
+    FakeService service = new FakeService("kafka", 0);
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    AtomicBoolean isRecorded = new AtomicBoolean();
+    Runnable record =
+        () -> {
+          if (isFull.get()) {
+            throw new UncheckedIOException(new IOException("No space left on device"));
+          }
+          isRecorded.set(true);
+        };
+    try (Watchdog watch = new Watchdog(List.of(service), name -> false, record)) {
+      service.kill();
+      await().atMost(TIMEOUT).until(() -> service.isAlive() && !watch.isRestarting("kafka"));
+      isFull.set(false);
+      await().atMost(TIMEOUT).untilTrue(isRecorded);
     }
   }
 
