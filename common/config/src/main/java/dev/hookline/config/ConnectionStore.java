@@ -5,12 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -147,15 +143,7 @@ public record ConnectionStore(Path directory) {
       Files.createDirectories(
           parent,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      Path temporary = Files.createTempFile(parent, "next", ".tmp"); // mode 0600
-      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-        Channels.newOutputStream(channel).write((text + "\n").getBytes(UTF_8));
-        channel.force(true);
-      }
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel channel = FileChannel.open(parent)) {
-        channel.force(true);
-      }
+      DurableFile.write(file, (text + "\n").getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

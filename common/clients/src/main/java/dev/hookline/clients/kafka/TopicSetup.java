@@ -122,15 +122,21 @@ public final class TopicSetup {
    *
    * <p>With three replicas two must acknowledge a record. With two replicas, one acknowledgement is
    * enough: if both had to, the gateway would return 503 to everything whenever either broker
-   * restarts.
+   * restarts. With one replica, the broker syncs each record to its disk before it acknowledges it.
    */
   static Map<String, String> settings(int replicas, int maxRecordBytes) {
-    return Map.of(
-        TopicConfig.RETENTION_MS_CONFIG, Long.toString(Topics.RETENTION_MS),
-        TopicConfig.SEGMENT_MS_CONFIG, Long.toString(Topics.SEGMENT_MS),
-        TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxRecordBytes),
-        TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
-        TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, replicas >= REPLICAS ? "2" : "1");
+    Map<String, String> settings =
+        new TreeMap<>(
+            Map.of(
+                TopicConfig.RETENTION_MS_CONFIG, Long.toString(Topics.RETENTION_MS),
+                TopicConfig.SEGMENT_MS_CONFIG, Long.toString(Topics.SEGMENT_MS),
+                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxRecordBytes),
+                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
+                TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, replicas >= REPLICAS ? "2" : "1"));
+    if (replicas == 1) {
+      settings.put(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1");
+    }
+    return settings;
   }
 
   /**
@@ -152,6 +158,7 @@ public final class TopicSetup {
                 // records outlive their retention by up to one segment
                 case TopicConfig.SEGMENT_MS_CONFIG ->
                     Long.parseLong(value) <= Long.parseLong(bound);
+                case TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG -> value.equals(bound);
                 // -1: records are kept for ever
                 case TopicConfig.RETENTION_MS_CONFIG ->
                     value.equals("-1") || Long.parseLong(value) >= Long.parseLong(bound);

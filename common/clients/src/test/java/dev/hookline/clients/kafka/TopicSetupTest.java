@@ -45,6 +45,13 @@ class TopicSetupTest {
   }
 
   @Test
+  void onlyATopicWithOneReplicaSyncsEachRecord() {
+    String never = Long.toString(Long.MAX_VALUE);
+    assertThat(corrections(1, "flush.messages", never)).isEqualTo(Map.of("flush.messages", "1"));
+    assertThat(corrections(2, "flush.messages", never)).isEmpty();
+  }
+
+  @Test
   void aNewTopicNeedsNoCorrection() {
     Map<String, String> settings = TopicSetup.settings(1, Topics.MAX_DLQ_RECORD_BYTES);
     assertThat(TopicSetup.corrections(settings, settings)).isEmpty();

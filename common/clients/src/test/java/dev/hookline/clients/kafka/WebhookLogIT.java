@@ -123,6 +123,7 @@ class WebhookLogIT {
     assertThat(events.get("retention.ms").value()).isEqualTo("" + Topics.RETENTION_MS);
     assertThat(events.get("segment.ms").value()).isEqualTo("" + Topics.SEGMENT_MS);
     assertThat(events.get("max.message.bytes").value()).isEqualTo("" + Topics.MAX_RECORD_BYTES);
+    assertThat(events.get("flush.messages").value()).isEqualTo("1");
     assertThat(topic(Topics.WEBHOOK_EVENTS_DLQ).get("max.message.bytes").value())
         .isEqualTo("" + Topics.MAX_DLQ_RECORD_BYTES);
   }

@@ -37,7 +37,7 @@ public final class Backups {
   static final String STARTED = "started_backups";
 
   private static final Pattern MARKER =
-      Pattern.compile("/(%1$s)/(%1$s)/\\.(backup|lock)$".formatted(Backup.NAME_PATTERN));
+      Pattern.compile("/(%1$s)/(%1$s)/\\.(backup|lock|unsynced)$".formatted(Backup.NAME_PATTERN));
 
   private final ClickHouseClient writer;
   private final BackupLocation location;
@@ -65,17 +65,19 @@ public final class Backups {
   /** Returns the complete backups whose full backup is complete too, the oldest first. */
   public List<Backup> list() {
     Set<Backup> complete = new HashSet<>();
-    Set<Backup> locked = new HashSet<>();
+    Set<Backup> unfinished = new HashSet<>();
     // ClickHouse creates .lock first. At the end it writes .backup, and then removes .lock.
+    // ChainFolder keeps .unsynced until all files are on the disk.
     for (String path :
-        location.read("SELECT _path FROM " + location.files("*/*/.{backup,lock}", "One"))) {
+        location.read(
+            "SELECT _path FROM " + location.files("*/*/.{backup,lock,unsynced}", "One"))) {
       Matcher marker = MARKER.matcher(path);
       if (marker.find()) {
         Backup backup = new Backup(marker.group(2), marker.group(1));
-        (marker.group(3).equals("lock") ? locked : complete).add(backup);
+        (marker.group(3).equals("backup") ? complete : unfinished).add(backup);
       }
     }
-    complete.removeAll(locked);
+    complete.removeAll(unfinished);
     return complete.stream()
         .filter(backup -> complete.contains(backup.full()))
         .sorted(Comparator.comparing(Backup::name))
@@ -190,8 +192,9 @@ public final class Backups {
             .orElse(name);
     Backup backup = new Backup(name, base);
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
-    location.copy(
-        "BACKUP %s TO %s, id = %s".formatted(tables, location.clause(backup), Literals.of(id)));
+    String sql =
+        "BACKUP %s TO %s, id = %s".formatted(tables, location.clause(backup), Literals.of(id));
+    new ChainFolder(Path.of(location())).writeDurably(backup, () -> location.copy(sql));
     return backup;
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.maintenance.backup;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.DurableFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,37 @@ record ChainFolder(Path root) {
 
   boolean contains(Backup backup) {
     return Files.exists(index(backup));
+  }
+
+  /**
+   * Makes a backup, and syncs its files, which ClickHouse never does. Until then, the file {@code
+   * .unsynced} marks the backup as incomplete. A location that is no folder of this machine is not
+   * synced.
+   *
+   * @param copy lets ClickHouse write the backup
+   */
+  void writeDurably(Backup backup, Runnable copy) {
+    if (!Files.isWritable(root)) {
+      copy.run();
+      return;
+    }
+    Path folder = root.resolve(backup.path());
+    Path marker = folder.resolve(".unsynced");
+    try {
+      DurableFile.write(marker, new byte[0]);
+      copy.run();
+      try (Stream<Path> tree = Files.walk(folder)) {
+        for (Path path : tree.toList()) {
+          DurableFile.sync(path);
+        }
+      }
+      DurableFile.sync(folder.getParent());
+      DurableFile.sync(root);
+      Files.delete(marker);
+      DurableFile.sync(folder);
+    } catch (IOException | UncheckedIOException e) {
+      throw HooklineException.error("cannot write the backup in " + folder + ": " + e, e);
+    }
   }
 
   /** Removes the chains of these names, complete or not, and returns the names that existed. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.DurableFile;
 import dev.hookline.config.Secret;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -126,7 +127,7 @@ final class ErasureStore {
       } finally {
         Files.delete(folder.resolve(draft));
       }
-      force(folder);
+      DurableFile.sync(folder);
     } catch (FileAlreadyExistsException e) {
       // Another process was first, and its key applies.
     } catch (IOException e) {
@@ -163,15 +164,9 @@ final class ErasureStore {
         }
         file.force(true);
       }
-      force(folder);
+      DurableFile.sync(folder);
     } catch (IOException e) {
       throw failure("write", e);
-    }
-  }
-
-  private static void force(Path directory) throws IOException {
-    try (FileChannel entries = FileChannel.open(directory)) {
-      entries.force(true);
     }
   }
 

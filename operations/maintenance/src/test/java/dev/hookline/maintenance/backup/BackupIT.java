@@ -171,6 +171,11 @@ class BackupIT {
     Backup orphan = backups.create(false);
     assertThat(backups.list()).containsExactly(good, dead, orphan);
 
+    // After a power cut before the sync, the files may be empty.
+    Path unsynced = Files.createFile(folder.resolve(dead.path()).resolve(".unsynced"));
+    assertThat(backups.list()).containsExactly(good);
+    Files.delete(unsynced);
+
     // As ClickHouse leaves it if it is killed while it writes the index, and before that.
     Files.writeString(folder.resolve(dead.path()).resolve(".lock"), "a UUID");
     assertThat(backups.list()).containsExactly(good);

@@ -2,6 +2,7 @@ package dev.hookline.standalone.servers;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -103,10 +104,9 @@ public record DataDirectory(Path root) {
         }
         int freePort = LoopbackPort.free();
         ports.setProperty(key, Integer.toString(freePort));
-        Files.createDirectories(root);
-        try (Writer out = Files.newBufferedWriter(portsFile())) {
-          ports.store(out, "Ports chosen at the first start in this directory");
-        }
+        Writer text = new StringWriter();
+        ports.store(text, "Ports chosen at the first start in this directory");
+        PrivateFile.write(portsFile(), text.toString());
         return freePort;
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read or write the ports in " + root, e);

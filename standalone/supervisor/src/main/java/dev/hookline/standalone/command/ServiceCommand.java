@@ -1,13 +1,16 @@
 package dev.hookline.standalone.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.CacheDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -59,9 +62,10 @@ public final class ServiceCommand implements Callable<Integer> {
       context.out().print(unit());
       return ExitCode.OK;
     }
-    Path file = Files.createDirectories(unitDirectory()).resolve("hookline.service");
-    Path temporary = Files.writeString(file.resolveSibling(".hookline.next"), unit());
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    Path file = unitDirectory().resolve("hookline.service");
+    DurableFile.write(file, unit().getBytes(UTF_8));
+    // systemd warns of a unit that not everybody can read.
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     Terminal terminal = context.terminal(false);
     terminal.print("wrote " + file);
     terminal.print(

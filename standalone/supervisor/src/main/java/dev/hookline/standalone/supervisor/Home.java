@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -100,15 +100,8 @@ public record Home(Path directory) {
 
   /** Writes the state atomically, so that a reader never sees half of it. */
   void write(StackState state) {
-    Path temporary = directory.resolve("state.json.next");
     try {
-      Files.createDirectories(directory);
-      Files.write(temporary, JSON.writeValueAsBytes(state));
-      Files.move(
-          temporary,
-          stateFile(),
-          StandardCopyOption.ATOMIC_MOVE,
-          StandardCopyOption.REPLACE_EXISTING);
+      DurableFile.write(stateFile(), JSON.writeValueAsBytes(state));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + stateFile(), e);
     }

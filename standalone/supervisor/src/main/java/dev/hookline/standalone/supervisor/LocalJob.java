@@ -1,8 +1,11 @@
 package dev.hookline.standalone.supervisor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.config.DurableFile;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.servers.FileTree;
 import java.io.IOException;
@@ -30,7 +33,7 @@ public record LocalJob(Home home) implements JobControl {
   @Override
   public void stop() throws InterruptedException {
     try {
-      Files.writeString(marker(), "'hookline recover' has stopped the job\n");
+      DurableFile.write(marker(), "'hookline recover' has stopped the job\n".getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + marker(), e);
     }
@@ -61,7 +64,7 @@ public record LocalJob(Home home) implements JobControl {
   @Override
   public void recoveryFinished() {
     try {
-      Files.writeString(recoveredMarker(), "'hookline recover' has finished\n");
+      DurableFile.write(recoveredMarker(), "'hookline recover' has finished\n".getBytes(UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + recoveredMarker(), e);
     }

@@ -1,5 +1,7 @@
 package dev.hookline.standalone.supervisor;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.FailureLine;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
@@ -9,13 +11,13 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -111,7 +113,7 @@ public final class Supervisor implements AutoCloseable {
       settings
           .redisUnavailableReason()
           .ifPresent(reason -> terminal.log("running without Redis; counts stay exact. " + reason));
-      Files.writeString(home.installationFile(), settings.installationFile());
+      DurableFile.write(home.installationFile(), settings.installationFile().getBytes(UTF_8));
       supervisor = new Supervisor(context, settings, lock, step);
     } catch (IOException e) {
       close(lock);
@@ -240,7 +242,7 @@ public final class Supervisor implements AutoCloseable {
       return;
     }
     try {
-      update(current -> current.with(Phase.STOPPING, message));
+      updateWhileStopping(current -> current.with(Phase.STOPPING, message));
       Watchdog started;
       synchronized (this) {
         started = watchdog;
@@ -258,7 +260,7 @@ public final class Supervisor implements AutoCloseable {
       cause.addSuppressed(e);
     } finally {
       logRotation.close();
-      update(current -> current.with(end, message).with(List.of()));
+      updateWhileStopping(current -> current.with(end, message).with(List.of()));
       close(lock);
       closed.countDown();
       removeExitHook();
@@ -290,7 +292,20 @@ public final class Supervisor implements AutoCloseable {
 
   private void step(String what) {
     step.accept(what);
-    update(current -> current.with(closing.get() ? Phase.STOPPING : Phase.STARTING, what));
+    if (closing.get()) {
+      updateWhileStopping(current -> current.with(Phase.STOPPING, what));
+    } else {
+      update(current -> current.with(Phase.STARTING, what));
+    }
+  }
+
+  /** A full disk must not prevent the orderly stop. */
+  private void updateWhileStopping(UnaryOperator<StackState> change) {
+    try {
+      update(change);
+    } catch (UncheckedIOException e) {
+      LOG.warn("{}: {}", e.getMessage(), e.getCause().getMessage());
+    }
   }
 
   private synchronized void processesChanged() {

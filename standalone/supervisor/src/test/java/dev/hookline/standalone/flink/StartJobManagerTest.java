@@ -186,6 +186,13 @@ class StartJobManagerTest {
     assertThat(call).doesNotExist();
   }
 
+  @Test
+  void aFileThatAPowerCutHasEmptiedDoesNotMeanAStartWithoutState() throws Exception {
+    start();
+    Files.writeString(state.resolve("from"), "");
+    assertThat(run().exitCode()).isEqualTo(REFUSED);
+  }
+
   /** Its number must not lead to a savepoint of the former state. */
   @Test
   void aStartWithoutStateHasANumberOfItsOwn() throws Exception {

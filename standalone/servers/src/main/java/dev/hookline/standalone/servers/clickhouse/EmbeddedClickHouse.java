@@ -96,7 +96,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   /**
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
    * The writer has all privileges, and the others have theirs on every database. So the analyst
-   * reads payloads.
+   * reads payloads. Inserts are not synced to the disk.
    *
    * @param directory holds the data and the log; created if missing
    */
@@ -201,7 +201,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     }
     Template.write(
         "clickhouse/config.xml",
-        Map.of("port", port, "backups", backups.xml()),
+        Map.of("port", port, "backups", backups.xml(), "sync", forTests ? 0 : 1),
         conf.resolve("config.xml"));
     Template.write("clickhouse/workloads.sql", Map.of(), conf.resolve("workloads.sql"));
   }

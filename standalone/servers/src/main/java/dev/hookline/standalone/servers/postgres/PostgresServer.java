@@ -34,7 +34,7 @@ public final class PostgresServer extends ProcessService {
    */
   private static final String CREATE =
       """
-      rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
+      rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C &&
       printf 'CREATE ROLE hookline LOGIN\\nCREATE DATABASE hookline OWNER hookline\\n' |
           "$0/postgres" --single -D new -c exit_on_error=on postgres &&
       mv new data

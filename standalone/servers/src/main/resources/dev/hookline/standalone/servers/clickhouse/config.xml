@@ -10,6 +10,13 @@
   <!-- By default a thread reads the memory usage 20 times a second. -->
   <memory_worker_period_ms>1000</memory_worker_period_ms>
 
+  <!-- A part is on the disk before its insert is acknowledged, and before a merge removes its sources. -->
+  <merge_tree>
+    <fsync_after_insert>{{sync}}</fsync_after_insert>
+    <fsync_part_directory>{{sync}}</fsync_part_directory>
+    <min_rows_to_fsync_after_merge>{{sync}}</min_rows_to_fsync_after_merge>
+  </merge_tree>
+
   <!-- As in a server's config.xml. -->
   <access_control_improvements>
     <select_from_system_db_requires_grant>true</select_from_system_db_requires_grant>

@@ -69,6 +69,15 @@ class AccessIT {
   }
 
   @Test
+  void aStacksServerSyncsThePartsOfAllTables() {
+    String sql =
+        "SELECT name FROM system.merge_tree_settings WHERE name LIKE '%fsync%' AND value = '1'";
+    assertThat(as(Password.MIGRATION).ok(sql).lines())
+        .containsExactlyInAnyOrder(
+            "fsync_after_insert", "fsync_part_directory", "min_rows_to_fsync_after_merge");
+  }
+
+  @Test
   void jobInsertsAndReads() {
     writer.ok("CREATE TABLE hookline.rows (id UInt32) ENGINE = MergeTree ORDER BY id");
     job.ok("INSERT INTO hookline.rows VALUES (7)");

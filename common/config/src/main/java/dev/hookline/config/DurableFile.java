@@ -1,0 +1,37 @@
+package dev.hookline.config;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/** Writes the files that the next start needs, so that they survive a power cut. */
+public final class DurableFile {
+  private DurableFile() {}
+
+  /**
+   * Creates or replaces a file, which only its owner can read. After a crash at any point, the file
+   * has its old or its new content. After the return, the new content is on the disk.
+   *
+   * @throws IOException if the file cannot be written, such as on a full disk
+   */
+  public static void write(Path file, byte[] content) throws IOException {
+    Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
+    Path temporary = Files.createTempFile(directory, "next", ".tmp"); // mode 0600
+    try {
+      sync(Files.write(temporary, content));
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      sync(directory);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  /** Waits until a file's content, or a directory's entries, are on the disk. */
+  public static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path)) {
+      channel.force(true);
+    }
+  }
+}
