@@ -207,6 +207,19 @@ class ScriptTest {
   }
 
   @Test
+  void aBuildRemovesTheCopyOfADeletedResourceAndItsJar() throws Exception {
+    Files.createFile(
+        Files.createDirectory(root.resolve("cli/src/main/resources")).resolve("kept.sql"));
+    Path classes = Files.createDirectories(root.resolve("cli/target/classes"));
+    for (String file : List.of("kept.sql", "moved.sql", "A.class", "../cli.jar")) {
+      Files.createFile(classes.resolve(file));
+    }
+    run(script("status"));
+    assertThat(classes.toFile().list()).containsExactlyInAnyOrder("kept.sql", "A.class");
+    assertThat(root.resolve("cli/target/cli.jar")).doesNotExist();
+  }
+
+  @Test
   void theWrapperBuildsWhereMavenIsMissing() throws Exception {
     Files.move(bin.resolve("mvn"), root.resolve("mvnw"));
     assertThat(run(script("status")).err()).contains("using ./mvnw", "built in");
