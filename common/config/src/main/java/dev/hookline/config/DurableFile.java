@@ -2,9 +2,11 @@ package dev.hookline.config;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 
 /** Writes the files that the next start needs, so that they survive a power cut. */
 public final class DurableFile {
@@ -14,13 +16,23 @@ public final class DurableFile {
    * Creates or replaces a file, which only its owner can read. After a crash at any point, the file
    * has its old or its new content. After the return, the new content is on the disk.
    *
-   * @throws IOException if the file cannot be written, such as on a full disk
+   * @throws IOException if the file cannot be written, such as on a full disk, or if another writer
+   *     of the same file interferes
    */
   public static void write(Path file, byte[] content) throws IOException {
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
-    Path temporary = Files.createTempFile(directory, "next", ".tmp"); // mode 0600
+    String prefix = file.getFileName() + ".next";
+    // The temporary file of a killed writer may hold a secret.
+    try (DirectoryStream<Path> leftovers =
+        Files.newDirectoryStream(
+            directory, entry -> entry.getFileName().toString().startsWith(prefix))) {
+      for (Path leftover : leftovers) {
+        Files.deleteIfExists(leftover);
+      }
+    }
+    Path temporary = Files.createTempFile(directory, prefix, ".tmp"); // mode 0600
     try {
-      sync(Files.write(temporary, content));
+      sync(Files.write(temporary, content, StandardOpenOption.WRITE));
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       sync(directory);
     } finally {
