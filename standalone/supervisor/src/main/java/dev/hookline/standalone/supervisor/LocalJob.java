@@ -1,13 +1,11 @@
 package dev.hookline.standalone.supervisor;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.config.DurableFile;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.PrivateFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,11 +30,7 @@ public record LocalJob(Home home) implements JobControl {
 
   @Override
   public void stop() throws InterruptedException {
-    try {
-      DurableFile.write(marker(), "'hookline recover' has stopped the job\n".getBytes(UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + marker(), e);
-    }
+    PrivateFile.write(marker(), "'hookline recover' has stopped the job\n");
     long deadline = Sleeper.SYSTEM.nanoTime() + STOP_TIMEOUT.toNanos();
     if (!Sleeper.SYSTEM.pollUntil(deadline, POLL_INTERVAL, this::hasStopped)) {
       throw HooklineException.error(
@@ -63,11 +57,7 @@ public record LocalJob(Home home) implements JobControl {
 
   @Override
   public void recoveryFinished() {
-    try {
-      DurableFile.write(recoveredMarker(), "'hookline recover' has finished\n".getBytes(UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + recoveredMarker(), e);
-    }
+    PrivateFile.write(recoveredMarker(), "'hookline recover' has finished\n");
   }
 
   /** Whether a recovery has finished since the supervisor started. */
