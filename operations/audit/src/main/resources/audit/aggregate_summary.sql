@@ -3,11 +3,11 @@ SELECT
     count() AS cells,
     countIf(unverified) AS unverified_cells,
     countIf(differs) AS differing_cells,
-    arraySlice(arraySort(groupArrayIf(
+    groupArraySortedIf({limit:UInt32})(
         format('{} {} {} {} {}: the payloads say {}, the view says {}',
             formatDateTime(hour, '%Y-%m-%dT%H:%iZ', 'UTC'), org, source, person_id, metric,
             toString(recounted), toString(stored)),
-        differs)), 1, {limit:UInt32}) AS examples
+        differs) AS examples
 FROM
 (
     SELECT *, NOT unverified AND recounted <> stored AS differs

@@ -5,8 +5,8 @@ SELECT
     countIf(NOT unverified) AS cells,
     countIf(differs) AS differing_cells,
     countIf(fewer) AS fewer_cells,
-    arraySlice(arraySort(groupArrayIf(text, differs)), 1, {limit:UInt32}) AS examples,
-    arraySlice(arraySort(groupArrayIf(text, fewer)), 1, {limit:UInt32}) AS fewer_examples
+    groupArraySortedIf({limit:UInt32})(text, differs) AS examples,
+    groupArraySortedIf({limit:UInt32})(text, fewer) AS fewer_examples
 FROM
 (
     SELECT

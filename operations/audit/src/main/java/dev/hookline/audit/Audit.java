@@ -10,6 +10,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +21,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -30,12 +33,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  */
 public final class Audit {
 
-  /** Maximum number of rows beyond the audited offsets. With more rows, the audit aborts. */
-  private static final int MAX_NEWER_ROWS = 100_000;
-
   /**
-   * Maximum number of missing events to look up outside the offset ranges. Any further missing
-   * events count as lost.
+   * Maximum number of missing events that a partial audit looks up outside the offset ranges. Any
+   * further missing events count as lost.
    */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
@@ -44,9 +44,6 @@ public final class Audit {
 
   /** The first step after the wait for the job. */
   public static final String RECOUNTING = "recounting the aggregates";
-
-  /** The step at which the audit holds all records in memory. */
-  public static final String COMPARING = "comparing rows";
 
   private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
 
@@ -108,42 +105,44 @@ public final class Audit {
    * @throws HooklineException with exit code 2 when Kafka or ClickHouse does not respond
    */
   public AuditReport run() throws InterruptedException {
+    Instant startedAt = Instant.now();
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
-      return readAndCompare(log);
+      OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
+      try (AuditComparison comparison = new AuditComparison(offsets)) {
+        return readAndCompare(log, offsets, startedAt, comparison);
+      }
     } catch (HooklineException e) {
       // a rejected query says nothing about the events, so the exit code must not be 1
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
-  private AuditReport readAndCompare(WebhookLog log) throws InterruptedException {
-    Instant startedAt = Instant.now();
-    OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
+  private AuditReport readAndCompare(
+      WebhookLog log, OffsetRanges offsets, Instant startedAt, AuditComparison comparison)
+      throws InterruptedException {
     // A thread reads the topic. Meanwhile the job settles and ClickHouse recounts.
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
-      return settleAndCompare(log, offsets, startedAt, reader.submit(() -> readRecords(offsets)));
+      Future<AuditComparison> records =
+          reader.submit(() -> readRecords(offsets, comparison), comparison);
+      return settleAndCompare(log, offsets, startedAt, records);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof HooklineException known
           ? known
-          : HooklineException.error(
-              "reading %s Kafka records into memory failed (%s); audit fewer records with 'hookline audit --since'"
-                  .formatted(offsets.size(), e.getCause()),
-              e);
+          : HooklineException.error("reading the Kafka records failed: " + e.getCause(), e);
     } finally {
       reader.shutdownNow();
+      reader.awaitTermination(1, TimeUnit.MINUTES); // before its files are closed
     }
   }
 
-  private AuditComparison readRecords(OffsetRanges offsets) {
-    AuditComparison comparison = new AuditComparison(offsets);
+  private void readRecords(OffsetRanges offsets, AuditComparison comparison) {
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       log.read(
           offsets,
           record -> addRecord(record, comparison),
           read -> progress.accept(read + " of " + offsets.size() + " records read"));
     }
-    return comparison;
   }
 
   private AuditReport settleAndCompare(
@@ -183,7 +182,7 @@ public final class Audit {
     unsettled = unsettled.or(facts::unsettled);
 
     AuditComparison comparison = records.get();
-    progress.accept(COMPARING);
+    progress.accept("comparing rows");
     compareRows(log, queries, comparison);
     AuditComparison.Findings findings = comparison.findings();
     List<AuditReport.Example> physicalDuplicates =
@@ -231,14 +230,12 @@ public final class Audit {
     return RecordCodec.decode(WebhookLog.toWireRecord(record));
   }
 
-  static DecodeResult addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
-    DecodeResult result = decode(record);
-    if (result instanceof DecodeResult.Decoded decoded) {
+  static void addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
+    if (decode(record) instanceof DecodeResult.Decoded decoded) {
       into.record(record.partition(), record.offset(), decoded.record());
     } else {
       into.undecodableRecord(record.partition(), record.offset());
     }
-    return result;
   }
 
   /** Adds the rejects and rows within the offsets. */
@@ -256,48 +253,62 @@ public final class Audit {
 
   private void compareRows(WebhookLog log, AuditQueries queries, AuditComparison comparison) {
     addRows(clickHouse, queries, comparison);
-    clickHouse.forEach(
-        queries.duplicatesOutsideRange(), EventRow.class, comparison::rowOutsideRange);
-    if (since.isPresent()) {
+    if (since.isEmpty()) {
+      clickHouse.forEach(queries.rowsOutsideRange(), EventRow.class, comparison::rowOutsideRange);
+    } else {
+      clickHouse.forEach(
+          queries.duplicatesOutsideRange(), EventRow.class, comparison::rowOutsideRange);
       clickHouse.forEach(
           queries.physicalDuplicatesOutsideRange(),
           EventRow.class,
           comparison::physicalRowOutsideRange);
+      addEarlierRows(clickHouse, queries, comparison, false);
     }
-    findEarlierRows(queries, comparison);
-    List<EventRow> newerRows = new ArrayList<>();
-    // Read the rows before the log's end: a record is in the log before its row exists.
+    // A record is in the log before its row exists. So the log's end is read at the first row,
+    // when the query has chosen its parts.
+    AtomicReference<OffsetRanges> logAfterQuery = new AtomicReference<>();
     clickHouse.forEach(
-        queries.rowsBeyondRange(), EventRow.class, row -> addBounded(newerRows, row));
-    OffsetRanges now = log.now();
-    newerRows.stream()
-        .filter(row -> !now.ranges().containsKey(row.partition()) || row.offset() >= end(now, row))
-        .forEach(comparison::rowAtUnknownOffset);
+        queries.rowsBeyondRange(),
+        EventRow.class,
+        row -> {
+          OffsetRanges now = logAfterQuery.updateAndGet(known -> known == null ? log.now() : known);
+          OffsetRanges.Range range = now.ranges().get(row.partition());
+          if (range == null || row.offset() >= range.to()) {
+            comparison.rowAtUnknownOffset(row);
+          }
+        });
   }
 
-  /** The row of a redelivery may be older than the offset ranges. */
-  private void findEarlierRows(AuditQueries queries, AuditComparison comparison) {
+  /**
+   * Looks up the missing events by id, because the row of a redelivery may be older than the offset
+   * ranges.
+   *
+   * @param stopAtLoss whether to stop once a whole batch is lost, and so to report it sooner
+   */
+  static void addEarlierRows(
+      ClickHouseClient clickHouse,
+      AuditQueries queries,
+      AuditComparison comparison,
+      boolean stopAtLoss) {
     List<String> missing = comparison.missing(MAX_SEARCHED_IDENTITIES);
-    for (int from = 0; from < missing.size(); from += AuditQueries.MAX_IDENTITIES) {
+    for (int from = 0; from < missing.size(); from += AuditQueries.MAX_EVENT_IDS) {
       List<String> batch =
-          missing.subList(from, Math.min(missing.size(), from + AuditQueries.MAX_IDENTITIES));
-      clickHouse.forEach(
-          queries.rowsWithIdentityHashes(batch), EventRow.class, comparison::rowOutsideRange);
+          missing.subList(from, Math.min(missing.size(), from + AuditQueries.MAX_EVENT_IDS));
+      List<String> ids =
+          batch.stream()
+              .map(identity -> EventIdentity.parse(identity).eventId())
+              .distinct()
+              .toList();
+      List<EventRow> found =
+          queries.rowsWithIds(ids).stream()
+              .flatMap(lookup -> clickHouse.list(lookup, EventRow.class).stream())
+              .filter(row -> batch.contains(row.identity()))
+              .toList();
+      if (found.isEmpty() && stopAtLoss) {
+        return;
+      }
+      found.forEach(comparison::rowOutsideRange);
     }
-  }
-
-  private static void addBounded(List<EventRow> rows, EventRow row) {
-    if (rows.size() == MAX_NEWER_ROWS) {
-      throw HooklineException.error(
-          "more than "
-              + MAX_NEWER_ROWS
-              + " events arrived during the audit, which is too many to compare: run it again when fewer arrive");
-    }
-    rows.add(row);
-  }
-
-  private static long end(OffsetRanges log, EventRow row) {
-    return log.ranges().get(row.partition()).to();
   }
 
   /** Returns examples of rows that are stored more than once, with the likely cause. */

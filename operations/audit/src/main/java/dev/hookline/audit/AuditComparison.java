@@ -1,45 +1,48 @@
 package dev.hookline.audit;
 
+import dev.hookline.audit.AuditEntry.Kind;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares Kafka records with ClickHouse rows. It does no I/O. Add all records first, then rejects
- * and rows in any order, then read {@link #findings}. Holds about 180 bytes per record.
+ * Compares Kafka records with ClickHouse rows. Add all records first, then rejects and rows in any
+ * order, then read {@link #findings}. Not thread-safe.
+ *
+ * <p>Its memory is bounded, because it groups in temporary files. It first groups by offset, to
+ * compare rejects and physical rows with their records. Then it groups by identity, to count.
  */
-public final class AuditComparison {
+public final class AuditComparison implements AutoCloseable {
 
   /** How many examples of each field are kept. */
   static final int EXAMPLES_PER_FIELD = 5;
 
-  /** An event that was rejected for one of these reasons still has a row. */
-  private static final Set<String> REASONS_WITH_ROW =
-      Set.of(RejectReason.IDENTITY_CONFLICT.wireName(), RejectReason.WINDOW_EXPIRED.wireName());
+  private record Example(AuditEntry entry, String detail) {}
+
+  private static final Comparator<Example> BY_POSITION =
+      Comparator.<Example>comparingInt(example -> example.entry.partition())
+          .thenComparingLong(example -> example.entry.offset());
 
   private final OffsetRanges offsets;
-  private final Map<IdentityHash, IdentityCounts> identities = new HashMap<>();
-
-  /** By partition and {@link #index}; null if an offset has no record. */
-  private final Map<Integer, List<@Nullable RecordDigest>> digests = new HashMap<>();
-
-  private final List<AuditReport.Example> examples = new ArrayList<>();
-  private final Map<String, Integer> exampleCounts = new HashMap<>();
-  private final Map<Integer, BitSet> rejectedOffsets = new HashMap<>();
-  private long undecodable;
-  private long rows;
+  private final GroupedRows<AuditEntry> byOffset = new GroupedRows<>(AuditEntry::read);
+  private final GroupedRows<AuditEntry> byIdentity = new GroupedRows<>(AuditEntry::read);
+  private final Map<String, List<Example>> examples = new HashMap<>();
+  private long accepted;
+  private long rejected;
   private long late;
+  private long rows;
+  private long lost;
   private long invented;
+  private long duplicates;
   private long payloadMismatch;
+  private long physicalDuplicates;
   private long expired;
 
   /**
@@ -70,33 +73,43 @@ public final class AuditComparison {
       long physicalDuplicates,
       long expired) {}
 
-  /**
-   * The hashes of one Kafka record. The identity is null if the record is undecodable. The fields a
-   * to d hold the SHA-256 of the body. The field payload holds the first 8 bytes of the expected
-   * payload's SHA-256, or 0 if no payload is stored.
-   */
-  private record RecordDigest(
-      @Nullable IdentityHash identity, long a, long b, long c, long d, long payload) {
-    static final RecordDigest UNREADABLE = new RecordDigest(null, 0, 0, 0, 0, 0);
-
-    String body() {
-      return HexFormat.of()
-          .formatHex(ByteBuffer.allocate(32).putLong(a).putLong(b).putLong(c).putLong(d).array());
-    }
+  /** What is known about one offset. */
+  private static final class OffsetState {
+    @Nullable AuditEntry record;
+    boolean isRejected;
   }
 
-  /** The counts of one identity. Mutable. */
+  /** The counts of one identity. */
   private static final class IdentityCounts {
-    private final int partition;
-    private final long offset;
-    private int rows;
-    private int physicalRows;
-    private int records;
-    private int rejected;
+    final String identity;
+    @Nullable AuditEntry firstRecord;
+    long records;
+    long rejected;
+    long rows;
+    long rowsOutsideRange;
+    long physicalRows;
 
-    IdentityCounts(int partition, long offset) {
-      this.partition = partition;
-      this.offset = offset;
+    IdentityCounts(String identity) {
+      this.identity = identity;
+    }
+
+    void add(AuditEntry entry) {
+      switch (entry.kind()) {
+        case RECORD, UNDECODABLE_RECORD -> firstRecord = records++ == 0 ? entry : firstRecord;
+        case REJECT -> rejected++;
+        case ROW -> rows++;
+        case ROW_OUTSIDE_RANGE -> rowsOutsideRange++;
+        case PHYSICAL_ROW, PHYSICAL_ROW_OUTSIDE_RANGE -> physicalRows++;
+      }
+    }
+
+    boolean isLost() {
+      return rows + rowsOutsideRange == 0 && rejected < records;
+    }
+
+    /** If all records are rejected, rows at other offsets are not the subject of this audit. */
+    long allRows() {
+      return rows == 0 && rejected == records ? 0 : rows + rowsOutsideRange;
     }
   }
 
@@ -107,46 +120,17 @@ public final class AuditComparison {
 
   /** Adds a record of the topic. {@code RecordCodec} has already verified its content hash. */
   public void record(int partition, long offset, WebhookRecord record) {
-    IdentityHash hash = IdentityHash.of(record.identity().toString());
-    identities.computeIfAbsent(hash, h -> new IdentityCounts(partition, offset)).records++;
-    ByteBuffer body = ByteBuffer.wrap(HexFormat.of().parseHex(record.contentHash()));
-    putDigest(
-        partition,
-        offset,
-        new RecordDigest(
-            hash,
-            body.getLong(),
-            body.getLong(),
-            body.getLong(),
-            body.getLong(),
-            hashPrefix(StoredPayload.hashOf(record))));
+    String identity = record.identity().toString();
+    String payload = hashPrefix(StoredPayload.hashOf(record));
+    addByOffset(
+        new AuditEntry(Kind.RECORD, partition, offset, identity, record.contentHash(), payload));
+    byIdentity.add(identity, new AuditEntry(Kind.RECORD, partition, offset));
   }
 
   /** Adds a record whose identity cannot be read. */
   public void undecodableRecord(int partition, long offset) {
-    undecodable++;
-    putDigest(partition, offset, RecordDigest.UNREADABLE);
-  }
-
-  private void putDigest(int partition, long offset, RecordDigest digest) {
-    List<@Nullable RecordDigest> known = digests.computeIfAbsent(partition, p -> new ArrayList<>());
-    int index = index(partition, offset);
-    while (known.size() <= index) {
-      known.add(null);
-    }
-    known.set(index, digest);
-  }
-
-  private int index(int partition, long offset) {
-    return Math.toIntExact(offset - offsets.ranges().get(partition).from());
-  }
-
-  private BitSet rejectedIn(int partition) {
-    return rejectedOffsets.computeIfAbsent(partition, p -> new BitSet());
-  }
-
-  private static long hashPrefix(String hash) {
-    return hash.isEmpty() ? 0 : HexFormat.fromHexDigitsToLong(hash, 0, 16);
+    accepted++;
+    addByOffset(new AuditEntry(Kind.UNDECODABLE_RECORD, partition, offset));
   }
 
   /**
@@ -158,75 +142,53 @@ public final class AuditComparison {
     if (!offsets.contains(partition, offset)) {
       return;
     }
+    AuditEntry reject = new AuditEntry(Kind.REJECT, partition, offset, identity, "", reason);
     if (reason.equals(RejectReason.WINDOW_EXPIRED.wireName())) {
       expired++;
-      example("expired", identity + " at " + at(partition, offset) + ": its window was removed");
-      return;
-    }
-    boolean first = !rejectedIn(partition).get(index(partition, offset));
-    rejectedIn(partition).set(index(partition, offset));
-    RecordDigest digest = digestAt(partition, offset);
-    if (!first
-        || REASONS_WITH_ROW.contains(reason)
-        || digest == null
-        || digest.identity() == null) {
-      return;
-    }
-    // A reject accounts only for the record at its offset, not for others of the same identity.
-    // After the topic was recreated, another event may be at that offset: it is not accounted for.
-    if (identity.startsWith(":") || IdentityHash.of(identity).equals(digest.identity())) {
-      identities.get(digest.identity()).rejected++;
+      example("expired", identity, reject, "its window was removed");
+    } else {
+      addByOffset(reject);
     }
   }
 
   /** Adds a deduplicated row. It is ignored if its record is outside the offset ranges. */
   public void row(EventRow row) {
-    if (!offsets.contains(row.partition(), row.offset())) {
-      return;
-    }
-    rows++;
-    late += row.late() ? 1 : 0;
-    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
-    if (counts == null) {
-      invented(row, "no record has this identity");
-    } else {
-      counts.rows++;
+    if (offsets.contains(row.partition(), row.offset())) {
+      rows++;
+      late += row.late() ? 1 : 0;
+      addByIdentity(Kind.ROW, row);
     }
   }
 
   /**
-   * Adds a deduplicated row from outside the offset ranges, for an identity that also occurs inside
-   * the ranges. Either retention has removed the record of the first delivery, or the row is a
-   * duplicate.
+   * Adds a deduplicated row from outside the offset ranges. It counts if its identity also occurs
+   * inside the ranges. Then either retention has removed the record of the first delivery, or the
+   * row is a duplicate.
    */
   public void rowOutsideRange(EventRow row) {
-    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
-    if (counts != null && !offsets.contains(row.partition(), row.offset())) {
-      counts.rows++;
+    if (!offsets.contains(row.partition(), row.offset())) {
+      addByIdentity(Kind.ROW_OUTSIDE_RANGE, row);
     }
   }
 
   /** Adds a row whose partition or offset does not exist in the log, even at its current end. */
   public void rowAtUnknownOffset(EventRow row) {
-    invented(row, "the log has no such offset");
-  }
-
-  private void invented(EventRow row, String reason) {
     invented++;
-    example("invented", row.identity() + " at " + row.position() + ": " + reason);
+    AuditEntry entry = new AuditEntry(Kind.ROW, row.partition(), row.offset());
+    example("invented", row.identity(), entry, "the log has no such offset");
   }
 
   /** Adds a physical row, even if deduplication hides it from queries. */
   public void physicalRow(EventRow row) {
-    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
-    if (counts == null || !offsets.contains(row.partition(), row.offset())) {
-      return;
-    }
-    counts.physicalRows++;
-    String mismatch = mismatch(row, digestAt(row.partition(), row.offset()));
-    if (!mismatch.isEmpty()) {
-      payloadMismatch++;
-      example("payload_mismatch", row.identity() + " at " + row.position() + ": " + mismatch);
+    if (offsets.contains(row.partition(), row.offset())) {
+      addByOffset(
+          new AuditEntry(
+              Kind.PHYSICAL_ROW,
+              row.partition(),
+              row.offset(),
+              row.identity(),
+              row.contentHash(),
+              hashPrefix(row.payloadHash())));
     }
   }
 
@@ -235,75 +197,40 @@ public final class AuditComparison {
    * the ranges.
    */
   void physicalRowOutsideRange(EventRow row) {
-    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
-    if (counts != null) {
-      counts.physicalRows++;
-      example("physical_duplicates", row.identity() + " is also stored for " + row.position());
-    }
-  }
-
-  private static String mismatch(EventRow row, @Nullable RecordDigest digest) {
-    if (digest == null) {
-      return "Kafka has no record at this offset";
-    }
-    if (!IdentityHash.of(row.identity()).equals(digest.identity())) {
-      return "the Kafka record at this offset belongs to a different event";
-    }
-    if (!digest.body().equals(row.contentHash())) {
-      return "the row has hash " + row.contentHash() + ", the record " + digest.body();
-    }
-
-    return row.payloadHash().equals("expired")
-            || row.payloadHash().equals("erased")
-            || digest.payload() == hashPrefix(row.payloadHash())
-        ? ""
-        : "the stored payload differs from the body of the Kafka record";
+    addByIdentity(Kind.PHYSICAL_ROW_OUTSIDE_RANGE, row);
   }
 
   /**
-   * Returns the identities that have neither a row nor a reject so far, in the format of {@link
-   * AuditQueries#rowsWithIdentityHashes}. Their rows may be outside the offset ranges. Pass such
-   * rows to {@link #rowOutsideRange}.
-   *
-   * @param limit the maximum number to return
-   * @return 32 hex digits each
+   * Returns up to {@code limit} identities that have neither a row nor a reject. Call it after all
+   * rejects and rows within the offset ranges were added. Pass other rows of these identities to
+   * {@link #rowOutsideRange}.
    */
   List<String> missing(int limit) {
-    return identities.entrySet().stream()
-        .filter(entry -> isLost(entry.getValue()))
-        .limit(limit)
-        .map(entry -> entry.getKey().hex())
-        .toList();
+    compareOffsets();
+    List<String> missing = new ArrayList<>();
+    byIdentity.fold(
+        IdentityCounts::new,
+        IdentityCounts::add,
+        counts -> {
+          if (counts.isLost() && missing.size() < limit) {
+            missing.add(counts.identity);
+          }
+        });
+    return missing;
   }
 
   /** Returns the findings. Call it after everything was added. */
   public Findings findings() {
-    long lost = 0;
-    long duplicates = 0;
-    long physicalDuplicates = 0;
-    for (IdentityCounts counts : identities.values()) {
-      if (isLost(counts)) {
-        lost++;
-        example("lost", "the event at " + at(counts.partition, counts.offset));
-      }
-      if (counts.rows > 1) {
-        duplicates++;
-        example(
-            "duplicates",
-            "the event at "
-                + at(counts.partition, counts.offset)
-                + " has "
-                + counts.rows
-                + " rows");
-      }
-      physicalDuplicates += Math.max(0, counts.physicalRows - 1);
+    compareOffsets();
+    try (byIdentity) {
+      byIdentity.fold(IdentityCounts::new, this::compareWithIdentity, this::countIdentity);
     }
     return new Findings(
-        identities.size() + undecodable,
-        rejectedOffsets.values().stream().mapToLong(BitSet::cardinality).sum(),
+        accepted,
+        rejected,
         late,
         rows,
-        lost + lostUndecodable(),
+        lost,
         invented,
         duplicates,
         payloadMismatch,
@@ -311,45 +238,143 @@ public final class AuditComparison {
         expired);
   }
 
-  /** Returns up to five examples for each field. Call {@link #findings} first. */
+  /**
+   * Returns the five examples with the lowest offsets for each field. Call {@link #findings} first.
+   */
   public List<AuditReport.Example> examples() {
-    return List.copyOf(examples);
+    return Stream.of(
+            "expired", "invented", "payload_mismatch", "physical_duplicates", "lost", "duplicates")
+        .flatMap(
+            field ->
+                examples.getOrDefault(field, List.of()).stream()
+                    .map(example -> new AuditReport.Example(field, example.detail)))
+        .toList();
   }
 
-  private long lostUndecodable() {
-    long lost = 0;
-    for (int partition : digests.keySet()) {
-      List<@Nullable RecordDigest> known = digests.get(partition);
-      for (int index = 0; index < known.size(); index++) {
-        if (RecordDigest.UNREADABLE.equals(known.get(index)) && !rejectedIn(partition).get(index)) {
-          lost++;
-          example(
-              "lost",
-              "the unreadable record at "
-                  + at(partition, offsets.ranges().get(partition).from() + index));
-        }
+  @Override
+  public void close() {
+    byOffset.close();
+    byIdentity.close();
+  }
+
+  private void addByOffset(AuditEntry entry) {
+    byOffset.add(entry.partition() + ":" + entry.offset(), entry);
+  }
+
+  private void addByIdentity(Kind kind, EventRow row) {
+    byIdentity.add(row.identity(), new AuditEntry(kind, row.partition(), row.offset()));
+  }
+
+  /** Keeps 8 bytes of a hash in hex. A marker such as {@code erased} is shorter, and stays. */
+  private static String hashPrefix(String hash) {
+    return hash.substring(0, Math.min(hash.length(), 16));
+  }
+
+  private void compareOffsets() {
+    try (byOffset) {
+      byOffset.fold(position -> new OffsetState(), this::compareWithRecord, this::countOffset);
+    }
+  }
+
+  private void compareWithRecord(OffsetState state, AuditEntry entry) {
+    AuditEntry record = state.record;
+    if (entry.kind() == Kind.PHYSICAL_ROW) {
+      String mismatch = mismatch(entry, record);
+      byIdentity.add(
+          entry.identity(),
+          new AuditEntry(Kind.PHYSICAL_ROW, entry.partition(), entry.offset(), "", "", mismatch));
+    } else if (entry.kind() != Kind.REJECT) {
+      state.record = entry;
+    } else if (!state.isRejected) {
+      state.isRejected = true;
+      rejected++;
+      if (record != null && accountsFor(entry, record)) {
+        byIdentity.add(
+            record.identity(), new AuditEntry(Kind.REJECT, entry.partition(), entry.offset()));
       }
     }
-    return lost;
   }
 
-  private static boolean isLost(IdentityCounts counts) {
-    return counts.rows == 0 && counts.rejected < counts.records;
+  /**
+   * A reject accounts only for the record at its offset, not for others of the same identity. After
+   * the topic was recreated, another event may be at that offset: it is not accounted for. The
+   * identity of a conflict must still have a row.
+   */
+  private static boolean accountsFor(AuditEntry reject, AuditEntry record) {
+    return record.kind() == Kind.RECORD
+        && !reject.detail().equals(RejectReason.IDENTITY_CONFLICT.wireName())
+        && (reject.identity().startsWith(":") || reject.identity().equals(record.identity()));
   }
 
-  private @Nullable RecordDigest digestAt(int partition, long offset) {
-    List<@Nullable RecordDigest> known = digests.getOrDefault(partition, List.of());
-    int index = index(partition, offset);
-    return index < known.size() ? known.get(index) : null;
+  private static String mismatch(AuditEntry row, @Nullable AuditEntry record) {
+    if (record == null) {
+      return "Kafka has no record at this offset";
+    }
+    if (!row.identity().equals(record.identity())) {
+      return "the Kafka record at this offset belongs to a different event";
+    }
+    if (!row.contentHash().equals(record.contentHash())) {
+      return "the row has hash " + row.contentHash() + ", the record " + record.contentHash();
+    }
+    String payload = row.detail();
+    return payload.equals("expired") || payload.equals("erased") || payload.equals(record.detail())
+        ? ""
+        : "the stored payload differs from the body of the Kafka record";
   }
 
-  private static String at(int partition, long offset) {
-    return "partition " + partition + ", offset " + offset;
+  private void countOffset(OffsetState state) {
+    AuditEntry record = state.record;
+    if (record != null && record.kind() == Kind.UNDECODABLE_RECORD && !state.isRejected) {
+      lost++;
+      example("lost", record, "the unreadable record at " + record.position());
+    }
   }
 
-  private void example(String field, String detail) {
-    if (exampleCounts.merge(field, 1, Integer::sum) <= EXAMPLES_PER_FIELD) {
-      examples.add(new AuditReport.Example(field, detail));
+  private void compareWithIdentity(IdentityCounts counts, AuditEntry entry) {
+    counts.add(entry);
+    if (counts.records == 0) {
+      if (entry.kind() == Kind.ROW) {
+        invented++;
+        example("invented", counts.identity, entry, "no record has this identity");
+      }
+    } else if (entry.kind() == Kind.PHYSICAL_ROW && !entry.detail().isEmpty()) {
+      payloadMismatch++;
+      example("payload_mismatch", counts.identity, entry, entry.detail());
+    } else if (entry.kind() == Kind.PHYSICAL_ROW_OUTSIDE_RANGE) {
+      example(
+          "physical_duplicates",
+          entry,
+          counts.identity + " is also stored for " + entry.position());
+    }
+  }
+
+  private void countIdentity(IdentityCounts counts) {
+    AuditEntry record = counts.firstRecord;
+    if (record == null) {
+      return;
+    }
+    accepted++;
+    physicalDuplicates += Math.max(0, counts.physicalRows - 1);
+    if (counts.isLost()) {
+      lost++;
+      example("lost", record, "the event at " + record.position());
+    } else if (counts.allRows() > 1) {
+      duplicates++;
+      String detail = "the event at " + record.position() + " has " + counts.allRows() + " rows";
+      example("duplicates", record, detail);
+    }
+  }
+
+  private void example(String field, String identity, AuditEntry entry, String reason) {
+    example(field, entry, identity + " at " + entry.position() + ": " + reason);
+  }
+
+  private void example(String field, AuditEntry entry, String detail) {
+    List<Example> kept = examples.computeIfAbsent(field, name -> new ArrayList<>());
+    kept.add(new Example(entry, detail));
+    kept.sort(BY_POSITION);
+    if (kept.size() > EXAMPLES_PER_FIELD) {
+      kept.remove(EXAMPLES_PER_FIELD);
     }
   }
 }

@@ -22,9 +22,6 @@ public final class AuditQueries {
   /** Max number of cells that {@link #aggregateSummary} and {@link #viewSummary} list. */
   public static final int MAX_CELLS = 1_000;
 
-  /** Max number of hashes that {@link #rowsWithIdentityHashes} takes. */
-  public static final int MAX_IDENTITIES = 1_000;
-
   /** Max number of ids that {@link #rowsWithIds} takes. */
   public static final int MAX_EVENT_IDS = 400;
 
@@ -121,7 +118,15 @@ public final class AuditQueries {
     return query("SELECT ${event_columns} FROM v_events WHERE ${beyond_range}");
   }
 
-  /** Selects events outside the audited offsets whose identity also has a row within them. */
+  /** Selects all events outside the audited offsets. */
+  public Sql rowsOutsideRange() {
+    return query("SELECT ${event_columns} FROM v_events WHERE NOT ${in_range}");
+  }
+
+  /**
+   * Selects events outside the audited offsets whose identity also has a row within them. The
+   * server holds the audited identities in memory.
+   */
   public Sql duplicatesOutsideRange() {
     return query(
         """
@@ -168,20 +173,6 @@ public final class AuditQueries {
     return Stream.of(eventIds.subList(0, half), eventIds.subList(half, eventIds.size()))
         .flatMap(ids -> rowsWithIds(ids).stream())
         .toList();
-  }
-
-  /**
-   * Selects the events with the given identities, at any offset, by a scan.
-   *
-   * @param hashes for each identity the first 16 bytes of its SHA-256 as 32 lower-case hex digits;
-   *     up to {@link #MAX_IDENTITIES}
-   */
-  public Sql rowsWithIdentityHashes(List<String> hashes) {
-    String select =
-        """
-        SELECT ${event_columns} FROM v_events
-        WHERE lower(hex(substring(SHA256(concat(org, ':', source, ':', event_id)), 1, 16))) IN {hashes:Array(String)}""";
-    return query(select).bind("hashes", hashes);
   }
 
   /**

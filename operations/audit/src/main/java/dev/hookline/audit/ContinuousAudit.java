@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 public final class ContinuousAudit implements AutoCloseable {
 
-  /** The maximum number of records of one audit. They take about 30 MB. */
+  /** The maximum number of records of one audit. */
   private static final int MAX_RECORDS = 100_000;
 
   private static final String HISTORY =

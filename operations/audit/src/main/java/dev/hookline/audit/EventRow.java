@@ -27,8 +27,4 @@ public record EventRow(
   String identity() {
     return org + ":" + source + ":" + eventId;
   }
-
-  String position() {
-    return "partition " + partition + ", offset " + offset;
-  }
 }

@@ -1,9 +1,13 @@
 package dev.hookline.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.clients.HooklineException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
+import java.io.DataInput;
 import java.io.DataInputStream;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -11,40 +15,30 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Groups more rows than fit into memory. A hash of the group chooses one of 256 temporary files,
- * and only the groups of one file are in memory at a time. Not thread-safe.
+ * Groups any number of rows in bounded memory, as a hash aggregation that spills. A hash of the
+ * group chooses one of 128 temporary files. If a file has more groups than may be in memory, the
+ * rest is split again. Not thread-safe.
  */
-final class GroupedRows implements AutoCloseable {
+final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
 
-  /** Where a row comes from. */
-  enum Side {
-    /** From a table of objects. */
-    STORED,
-    /** From an event that the audit covers. */
-    AUDITED,
-    /** From a later event. Its objects need not be stored yet. */
-    LATER,
-    /** An event whose payload could not be read. */
-    UNREAD
+  /** A row that can be written to a file. */
+  interface Row {
+    void write(DataOutput out) throws IOException;
   }
 
-  /**
-   * A row of a group.
-   *
-   * @param label the event's identity if rows are grouped by object; the object's table and key if
-   *     rows are grouped by event
-   */
-  record Row(Side side, String label, long version, long checksum) {}
+  /** Reads what {@link Row#write} has written. */
+  interface RowReader<R> {
+    R read(DataInput in) throws IOException;
+  }
 
-  private static final int FILE_BITS = 8;
-  private static final List<Side> SIDES = List.of(Side.values());
+  private static final int FILE_BITS = 7;
+  private static final int MAX_GROUPS = 100_000;
 
   private static final class Bucket {
     final FileChannel file;
@@ -63,62 +57,103 @@ final class GroupedRows implements AutoCloseable {
     }
   }
 
-  private final Map<Integer, Bucket> buckets = new TreeMap<>();
+  private final RowReader<R> reader;
+  private final int maxGroups;
+  private final int level;
+  private final Map<Integer, Bucket> buckets = new HashMap<>();
 
-  void add(String group, Row row) {
-    int index = (group.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - FILE_BITS);
+  GroupedRows(RowReader<R> reader) {
+    this(reader, MAX_GROUPS, 0);
+  }
+
+  /**
+   * Creates an empty instance.
+   *
+   * @param maxGroups the maximum number of groups in memory
+   * @param level how often the rows were split before; each level uses other bits of the hash
+   */
+  GroupedRows(RowReader<R> reader, int maxGroups, int level) {
+    this.reader = reader;
+    this.maxGroups = maxGroups;
+    this.level = level;
+  }
+
+  void add(String group, R row) {
+    int hash = Integer.rotateLeft(group.hashCode() * 0x9E3779B9, level * FILE_BITS);
+    int index = hash >>> (Integer.SIZE - FILE_BITS);
     try {
       Bucket bucket = buckets.get(index);
       if (bucket == null) {
         bucket = new Bucket();
         buckets.put(index, bucket);
       }
-      bucket.out.writeUTF(group);
-      bucket.out.writeByte(SIDES.indexOf(row.side));
-      bucket.out.writeUTF(row.label);
-      bucket.out.writeLong(row.version);
-      bucket.out.writeLong(row.checksum);
+      writeText(bucket.out, group);
+      row.write(bucket.out);
       bucket.rows++;
     } catch (IOException e) {
       throw failed(e);
     }
   }
 
-  /** Folds the rows of each group in the order in which they were added, and passes the result. */
-  <S> void fold(Supplier<S> start, BiConsumer<S, Row> step, BiConsumer<String, S> result) {
-    try {
-      for (Bucket bucket : buckets.values()) {
+  /**
+   * Folds the rows of each group in the order in which they were added, and passes the result.
+   *
+   * @param start returns the state of a group, whose size must not depend on its number of rows
+   */
+  <S> void fold(Function<String, S> start, BiConsumer<S, R> step, Consumer<S> result) {
+    for (Bucket bucket : buckets.values()) {
+      try (GroupedRows<R> overflow = new GroupedRows<>(reader, maxGroups, level + 1)) {
         bucket.out.flush();
         DataInputStream in =
             new DataInputStream(
                 new BufferedInputStream(Channels.newInputStream(bucket.file.position(0))));
         Map<String, S> groups = new HashMap<>();
         for (long i = 0; i < bucket.rows; i++) {
-          S state = groups.computeIfAbsent(in.readUTF(), group -> start.get());
-          step.accept(
-              state, new Row(SIDES.get(in.readByte()), in.readUTF(), in.readLong(), in.readLong()));
+          String group = readText(in);
+          if (groups.size() < maxGroups || groups.containsKey(group)) {
+            step.accept(groups.computeIfAbsent(group, start), reader.read(in));
+          } else {
+            overflow.add(group, reader.read(in));
+          }
         }
-        groups.forEach(result);
+        groups.values().forEach(result);
+        groups.clear();
+        overflow.fold(start, step, result);
+      } catch (IOException e) {
+        throw failed(e);
       }
-    } catch (IOException e) {
-      throw failed(e);
     }
   }
 
+  /** Removes all rows, and frees their disk space. */
   @Override
   public void close() {
     try {
       for (Bucket bucket : buckets.values()) {
         bucket.file.close();
       }
+      buckets.clear();
     } catch (IOException e) {
       throw failed(e);
     }
   }
 
+  /** Unlike {@link DataOutput#writeUTF}, it takes a text of any length. */
+  static void writeText(DataOutput out, String text) throws IOException {
+    byte[] bytes = text.getBytes(UTF_8);
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  static String readText(DataInput in) throws IOException {
+    byte[] bytes = new byte[in.readInt()];
+    in.readFully(bytes);
+    return new String(bytes, UTF_8);
+  }
+
   private static HooklineException failed(IOException cause) {
     return HooklineException.error(
-        "cannot use temporary files in %s; free space there, or use --since: %s"
+        "the audit cannot use temporary files in %s; free space there, or set TMPDIR to another directory: %s"
             .formatted(System.getProperty("java.io.tmpdir"), cause),
         cause);
   }

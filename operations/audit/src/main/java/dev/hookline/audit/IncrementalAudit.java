@@ -4,21 +4,17 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
-import dev.hookline.contract.DecodeResult;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -79,10 +75,17 @@ final class IncrementalAudit {
     Recounts.View view = recounts.view(queries.viewSummary());
     List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);
     // Compare rows last, so that a restore of ClickHouse during the earlier steps is detected.
-    AuditComparison comparison = compareRows(log, queries, offsets);
-    AuditComparison.Findings findings = comparison.findings();
-
-    List<AuditReport.Example> examples = new ArrayList<>(comparison.examples());
+    AuditComparison.Findings findings;
+    List<AuditReport.Example> examples;
+    try (AuditComparison comparison = new AuditComparison(offsets)) {
+      log.read(offsets, record -> Audit.addRecord(record, comparison), read -> {});
+      Audit.addRows(clickHouse, queries, comparison);
+      clickHouse.forEach(
+          queries.copiesOutsideRange(), EventRow.class, comparison::physicalRowOutsideRange);
+      Audit.addEarlierRows(clickHouse, queries, comparison, true);
+      findings = comparison.findings();
+      examples = new ArrayList<>(comparison.examples());
+    }
     examples.addAll(Examples.of(hours, view, objects, facts));
     return new AuditReport(
         true,
@@ -133,39 +136,5 @@ final class IncrementalAudit {
     }
     Collections.rotate(all, -Math.floorMod(rotation * MAX_SCOPES, all.size()));
     return all.subList(0, MAX_SCOPES);
-  }
-
-  private AuditComparison compareRows(WebhookLog log, AuditQueries queries, OffsetRanges offsets) {
-    AuditComparison comparison = new AuditComparison(offsets);
-    Map<String, String> eventIds = new HashMap<>();
-    log.read(
-        offsets,
-        record -> {
-          if (Audit.addRecord(record, comparison) instanceof DecodeResult.Decoded decoded) {
-            var identity = decoded.record().identity();
-            eventIds.put(IdentityHash.of(identity.toString()).hex(), identity.eventId());
-          }
-        },
-        read -> {});
-    Audit.addRows(clickHouse, queries, comparison);
-    clickHouse.forEach(
-        queries.copiesOutsideRange(), EventRow.class, comparison::physicalRowOutsideRange);
-    // The row of a redelivery may be older than the offsets.
-    List<String> missing =
-        comparison.missing(Integer.MAX_VALUE).stream()
-            .map(hash -> Objects.requireNonNull(eventIds.get(hash)))
-            .toList();
-    for (int from = 0; from < missing.size(); from += AuditQueries.MAX_EVENT_IDS) {
-      List<EventRow> found = new ArrayList<>();
-      int to = Math.min(missing.size(), from + AuditQueries.MAX_EVENT_IDS);
-      for (Sql lookup : queries.rowsWithIds(missing.subList(from, to))) {
-        found.addAll(clickHouse.list(lookup, EventRow.class));
-      }
-      if (found.isEmpty()) {
-        break; // These are lost. Searching for the others would only delay the report.
-      }
-      found.forEach(comparison::rowOutsideRange);
-    }
-    return comparison;
   }
 }

@@ -1,7 +1,5 @@
 package dev.hookline.audit;
 
-import dev.hookline.audit.GroupedRows.Row;
-import dev.hookline.audit.GroupedRows.Side;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
@@ -12,7 +10,9 @@ import dev.hookline.model.Origin;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEvents;
-import java.util.ArrayList;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,14 +32,50 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectComparison implements AutoCloseable {
 
+  /** Where a row comes from. */
+  private enum Side {
+    /** From a table of objects. */
+    STORED,
+    /** From an event that the audit covers. */
+    AUDITED,
+    /** From a later event. Its objects need not be stored yet. */
+    LATER,
+    /** An event whose payload could not be read. */
+    UNREAD
+  }
+
+  private static final List<Side> SIDES = List.of(Side.values());
+
+  /**
+   * A row of a group.
+   *
+   * @param label the event's identity if rows are grouped by object; the object's table and key if
+   *     rows are grouped by event
+   */
+  private record Row(Side side, String label, long version, long checksum)
+      implements GroupedRows.Row {
+    static Row read(DataInput in) throws IOException {
+      return new Row(
+          SIDES.get(in.readByte()), GroupedRows.readText(in), in.readLong(), in.readLong());
+    }
+
+    @Override
+    public void write(DataOutput out) throws IOException {
+      out.writeByte(SIDES.indexOf(side));
+      GroupedRows.writeText(out, label);
+      out.writeLong(version);
+      out.writeLong(checksum);
+    }
+  }
+
   private final ClickHouseClient clickHouse;
   private final Optional<OffsetRanges> offsets;
   private final boolean partial;
   private final Consumer<String> progress;
   private final Map<ObjectType, ObjectTable> tables;
   private final Map<String, TableComparison> compared = new LinkedHashMap<>();
-  private final GroupedRows byObject = new GroupedRows();
-  private final GroupedRows byEvent = new GroupedRows();
+  private final GroupedRows<Row> byObject = new GroupedRows<>(Row::read);
+  private final GroupedRows<Row> byEvent = new GroupedRows<>(Row::read);
   private long events;
 
   /** Compares all events. The job must have caught up. */
@@ -97,7 +133,7 @@ public final class ObjectComparison implements AutoCloseable {
     progress.accept("comparing objects");
     byObject.fold(ObjectRows::new, ObjectRows::add, this::compareObject);
     compared.values().forEach(TableComparison::lookUp);
-    byEvent.fold(ArrayList<Row>::new, List::add, this::classifyUnmatchedRows);
+    byEvent.fold(UnmatchedRows::new, UnmatchedRows::add, rows -> {});
     return compared.values().stream().map(table -> table.findings).toList();
   }
 
@@ -148,7 +184,8 @@ public final class ObjectComparison implements AutoCloseable {
         table.name() + " " + row.key(), new Row(side, event, origin.version(), row.checksum()));
   }
 
-  private void compareObject(String object, ObjectRows rows) {
+  private void compareObject(ObjectRows rows) {
+    String object = rows.object;
     Row stored = rows.stored;
     Row newest = rows.newest;
     if (stored == null && newest == null) {
@@ -163,25 +200,6 @@ public final class ObjectComparison implements AutoCloseable {
       table.addMissingVersion(key, newest);
     } else if (!rows.storedRowMatches) {
       byEvent.add(stored.label(), new Row(Side.STORED, object, stored.version(), 0));
-    }
-  }
-
-  /**
-   * Classifies stored rows that no payload produced: unverified if the event's first row is UNREAD,
-   * otherwise differing.
-   */
-  private void classifyUnmatchedRows(String event, List<Row> rows) {
-    boolean unread = rows.get(0).side() == Side.UNREAD;
-    for (Row row : rows) {
-      if (row.side() == Side.STORED && unread) {
-        tableOf(row.label()).findings.addUnverified();
-      } else if (row.side() == Side.STORED) {
-        tableOf(row.label())
-            .findings
-            .addDifference(
-                keyOf(row.label()),
-                "has a row that event " + event + " does not produce, or that event is not stored");
-      }
     }
   }
 
@@ -203,13 +221,43 @@ public final class ObjectComparison implements AutoCloseable {
     byEvent.close();
   }
 
+  /**
+   * Classifies the stored rows of one event that no payload produced: unverified if the event is
+   * UNREAD, otherwise differing. All UNREAD rows are added first.
+   */
+  private final class UnmatchedRows {
+    final String event;
+    boolean isUnread;
+
+    UnmatchedRows(String event) {
+      this.event = event;
+    }
+
+    void add(Row row) {
+      if (row.side() == Side.UNREAD) {
+        isUnread = true;
+      } else if (isUnread) {
+        tableOf(row.label()).findings.addUnverified();
+      } else {
+        String text =
+            "has a row that event " + event + " does not produce, or that event is not stored";
+        tableOf(row.label()).findings.addDifference(keyOf(row.label()), text);
+      }
+    }
+  }
+
   /** The rows of one object. The stored one is added first. */
   private static final class ObjectRows {
+    final String object;
     @Nullable Row stored;
     @Nullable Row newest;
 
     /** Whether an event produces exactly the stored row. */
     boolean storedRowMatches;
+
+    ObjectRows(String object) {
+      this.object = object;
+    }
 
     void add(Row row) {
       if (row.side() == Side.STORED) {

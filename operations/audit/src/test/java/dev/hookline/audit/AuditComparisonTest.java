@@ -12,6 +12,7 @@ import dev.hookline.contract.WebhookRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The comparison against logs and rows that were written by hand. */
@@ -21,6 +22,11 @@ class AuditComparisonTest {
       new OffsetRanges(Map.of(0, new OffsetRanges.Range(10, 20), 1, new OffsetRanges.Range(0, 5)));
 
   private final AuditComparison comparison = new AuditComparison(OFFSETS);
+
+  @AfterEach
+  void close() {
+    comparison.close();
+  }
 
   @Test
   void findsNothingWhenEachIdentityHasItsRow() {
@@ -80,6 +86,23 @@ class AuditComparisonTest {
     rowOf(0, 10, "a");
     comparison.rowOutsideRange(row(0, 3, "a", hash("a"), false));
     assertThat(comparison.findings().duplicates()).isEqualTo(1);
+  }
+
+  @Test
+  void olderRowsOfOtherOrRejectedEventsAreIgnored() {
+    record(0, 10, "a");
+    comparison.reject(0, 10, "acme:github:a", "unreadable_payload");
+    for (String id : List.of("a", "a", "b", "b")) {
+      comparison.rowOutsideRange(row(0, 3, id, hash(id), false));
+    }
+    assertThat(comparison.findings()).isEqualTo(new Findings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
+  }
+
+  @Test
+  void aRejectMayHaveAnIdentityOfAnyLength() {
+    comparison.undecodableRecord(0, 10);
+    comparison.reject(0, 10, "é".repeat(100_000), "missing_header");
+    assertThat(comparison.findings()).isEqualTo(new Findings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
@@ -237,9 +260,12 @@ class AuditComparisonTest {
     for (int i = 10; i < 20; i++) {
       record(0, i, "e" + i);
     }
+    assertThat(comparison.missing(4)).hasSize(4).allMatch(id -> id.matches("acme:github:e1."));
     assertThat(comparison.findings().lost()).isEqualTo(10);
-    assertThat(comparison.examples()).hasSize(AuditComparison.EXAMPLES_PER_FIELD);
-    assertThat(comparison.missing(4)).hasSize(4).allMatch(hash -> hash.matches("[0-9a-f]{32}"));
+    assertThat(details())
+        .hasSize(AuditComparison.EXAMPLES_PER_FIELD)
+        .startsWith("the event at partition 0, offset 10")
+        .endsWith("the event at partition 0, offset 14");
   }
 
   @Test

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Measures an audit. It also proves that the measured job was exact. */
 final class AuditCost {
-  private long heapBytes;
 
   private AuditCost() {}
 
@@ -33,11 +32,9 @@ final class AuditCost {
   }
 
   private static void audit(Installation installation, Report report) throws InterruptedException {
-    AuditCost cost = new AuditCost();
-    long heapAtStart = liveHeap();
     long start = System.nanoTime();
     AuditReport audit =
-        new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), cost::onStep)
+        new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), step -> {})
             .run();
     double seconds = (System.nanoTime() - start) / 1e9;
     if (!audit.passed()) {
@@ -46,18 +43,5 @@ final class AuditCost {
     long records = audit.offsets().size();
     report.add("audit: exact, records", (double) records);
     report.atLeast("audit, records/s", records / seconds, 12_000);
-    report.atMost(
-        "audit, bytes of heap/record", (double) (cost.heapBytes - heapAtStart) / records, 200);
-  }
-
-  private void onStep(String step) {
-    if (step.equals(Audit.COMPARING)) {
-      heapBytes = liveHeap();
-    }
-  }
-
-  private static long liveHeap() {
-    System.gc();
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 }

@@ -1,0 +1,57 @@
+package dev.hookline.audit;
+
+import static dev.hookline.audit.GroupedRows.readText;
+import static dev.hookline.audit.GroupedRows.writeText;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * A record, reject or row in the temporary files of {@link AuditComparison}. A text that the
+ * comparison does not need is empty.
+ *
+ * @param detail grouped by offset: the reason of a reject, or the start of the payload's hash;
+ *     grouped by identity: how a physical row differs from its record
+ */
+record AuditEntry(
+    Kind kind, int partition, long offset, String identity, String contentHash, String detail)
+    implements GroupedRows.Row {
+
+  enum Kind {
+    RECORD,
+    UNDECODABLE_RECORD,
+    REJECT,
+    ROW,
+    ROW_OUTSIDE_RANGE,
+    PHYSICAL_ROW,
+    PHYSICAL_ROW_OUTSIDE_RANGE
+  }
+
+  private static final List<Kind> KINDS = List.of(Kind.values());
+
+  AuditEntry(Kind kind, int partition, long offset) {
+    this(kind, partition, offset, "", "", "");
+  }
+
+  static AuditEntry read(DataInput in) throws IOException {
+    Kind kind = KINDS.get(in.readByte());
+    return new AuditEntry(
+        kind, in.readInt(), in.readLong(), readText(in), readText(in), readText(in));
+  }
+
+  @Override
+  public void write(DataOutput out) throws IOException {
+    out.writeByte(KINDS.indexOf(kind));
+    out.writeInt(partition);
+    out.writeLong(offset);
+    writeText(out, identity);
+    writeText(out, contentHash);
+    writeText(out, detail);
+  }
+
+  String position() {
+    return "partition " + partition + ", offset " + offset;
+  }
+}
