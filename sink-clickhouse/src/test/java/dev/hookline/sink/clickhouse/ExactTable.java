@@ -3,6 +3,7 @@ package dev.hookline.sink.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -203,6 +204,13 @@ final class ExactTable {
                     + " toUInt64(splitByChar('_', _part)[2])"))
         .stream()
         .map(row -> row.getString("b"))
+        .toList();
+  }
+
+  /** Runs a SELECT of paths; {@code $name} stands for the table's name. */
+  List<Path> paths(String select) {
+    return server.rows(select.replace("$name", name)).stream()
+        .map(row -> Path.of(row.getString(1)))
         .toList();
   }
 

@@ -34,7 +34,7 @@ class ServerFaultsIT {
   void noDuplicatesWhenTheResponseIsLost() throws Exception {
     OneShotFault fault = proxy.dropResponse(INSERT);
 
-    commit(400);
+    commit(table, 400);
 
     assertThat(fault.wasApplied()).isTrue();
     table.assertExact(400);
@@ -44,7 +44,7 @@ class ServerFaultsIT {
   void noPartialBlockWhenTheConnectionBreaksInTheBody() throws Exception {
     OneShotFault fault = proxy.cutBodyAfter(INSERT, 5000);
 
-    commit(400);
+    commit(table, 400);
 
     assertThat(fault.wasApplied()).isTrue();
     table.assertExact(400);
@@ -116,6 +116,75 @@ class ServerFaultsIT {
       commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
     table.assertExact(900);
+  }
+
+  @Test
+  void everyBlockOnceAfterAPowerCutHasLostTokensOrParts() throws Exception {
+    ExactTable withoutViews = SERVER.newTable();
+    ExactTable withoutParts = SERVER.newTable();
+    Checkpoint ofTable = commit(table, 400);
+    Checkpoint ofWithoutViews = commit(withoutViews, 400);
+    Checkpoint ofWithoutParts = commit(withoutParts, 3);
+    new PowerCut()
+        .losingTokens(table)
+        .losingTokens(withoutViews)
+        .losingParts(withoutViews, "_totals")
+        .losingParts(withoutViews, "_objects")
+        .losingParts(withoutParts, "")
+        .apply(SERVER.engine());
+
+    restore(table, ofTable);
+    restore(withoutViews, ofWithoutViews);
+    restore(withoutParts, ofWithoutParts);
+
+    table.assertExact(400);
+    withoutViews.assertExact(400);
+    assertThat(withoutParts.rows()).isEqualTo(3);
+    withoutParts.assertExactWithFinal(3);
+  }
+
+  @Test
+  void noDuplicatesWhenOnlyTheServerLosesPowerBeforeItsResponse() throws Exception {
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 1);
+      sink.barrier(1);
+      proxy.dropResponse(INSERT);
+      RequestHold insert = proxy.holdOne(INSERT);
+      CompletableFuture<Void> commit = completing(sink, 1);
+      await("the first attempt").atMost(TIMEOUT).until(() -> insert.held() == 1);
+      try (RequestHold retry = proxy.hold("POST")) {
+        insert.release();
+        await("the retry").atMost(TIMEOUT).until(() -> retry.held() > 0);
+        assertThat(table.rows()).isOne();
+        new PowerCut().losingTokens(table).apply(SERVER.engine());
+      }
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(1);
+  }
+
+  @Test
+  void theSearchAfterAPowerCutReadsNoOldParts() throws Exception {
+    int oldRows = 1_000_000;
+    String selectedRows = "SELECT sum(value) FROM system.events WHERE event = 'SelectedRows'";
+    table.run("INSERT INTO $t (n) SELECT 1000000000 + number FROM numbers(" + oldRows + ")");
+    PowerCut cut = new PowerCut().withOldParts(table).losingTokens(table);
+    Checkpoint checkpoint;
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 600);
+      sink.barrier(1);
+      sink.write(600, 1200);
+      checkpoint = sink.barrier(2);
+      sink.complete(1);
+    }
+    cut.apply(SERVER.engine());
+    long before = table.number(selectedRows);
+
+    restore(table, checkpoint);
+
+    // The table has 6 of the 12 blocks.
+    assertThat(table.number(selectedRows) - before).isLessThan(oldRows);
+    assertThat(table.rows()).isEqualTo(oldRows + 1200);
   }
 
   /** Simulates a TaskManager that is paused, replaced by another one, and resumed. */
@@ -203,12 +272,17 @@ class ServerFaultsIT {
     table.assertExact(400);
   }
 
-  private void commit(long rows) throws Exception {
-    try (SinkHarness sink = SinkHarness.start(sink())) {
+  private Checkpoint commit(ExactTable target, long rows) throws Exception {
+    try (SinkHarness sink = SinkHarness.start(target.sink(proxy.httpUrl()))) {
       sink.write(0, rows);
-      sink.barrier(1);
+      Checkpoint checkpoint = sink.barrier(1);
       sink.complete(1);
+      return checkpoint;
     }
+  }
+
+  private void restore(ExactTable target, Checkpoint checkpoint) throws Exception {
+    SinkHarness.restore(target.sink(proxy.httpUrl()), checkpoint).close();
   }
 
   private ClickHouseSinkBuilder<Long> sink() {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +52,7 @@ public final class ViewRepair implements DependentViews {
     for (ViewInfo view : views) {
       boolean missing =
           switch (view.form()) {
-            case KEYED_BY_BLOCK -> !hasRows(view, block);
+            case KEYED_BY_BLOCK -> !finder(view).contains(block);
             // The insert that just succeeded wrote the rows: this table does not deduplicate.
             case REPLACED_BY_VERSION -> false;
             // There is no way to tell whether the block was counted, and it must not count twice.
@@ -62,9 +61,43 @@ public final class ViewRepair implements DependentViews {
       if (missing) {
         LOG.warn(
             "{} is in {} but missing from {}: backfilling the view", block, table, view.name());
-        server.query(backfillSql(view, block, countRows(block)), Map.of());
+        backfill(view, filters(block, "true"), countRows(block) > block.rows());
       }
     }
+  }
+
+  @Override
+  public boolean completeWithoutInsert(SealedBlock block, BlockFinder.Found found)
+      throws QueryFailedException, InterruptedException {
+    readViews();
+    // After a merge has replaced rows of the block, only the insert has them.
+    if (!views.stream().allMatch(view -> found.rows() == block.rows() && canBackfill(view))) {
+      return false;
+    }
+    String filters = filters(block, found.partFilter());
+    for (ViewInfo view : views) {
+      // The server may have written only some of a view's rows, so one row proves nothing.
+      if (view.form() == ViewInfo.Form.REPLACED_BY_VERSION
+          || finder(view).findRecent(block).rows() < countSelectedRows(view, filters)) {
+        backfill(view, filters, false);
+      }
+    }
+    return true;
+  }
+
+  /** Whether a backfill may be repeated, and the view's target involves no other view. */
+  private boolean canBackfill(ViewInfo view) {
+    TableInfo target = view.target();
+    return view.form() != ViewInfo.Form.ADDITIVE
+        && target.isReplacing()
+        && target.directViews().isEmpty()
+        && views.stream().filter(other -> other.target().name().equals(target.name())).count() == 1;
+  }
+
+  private long countSelectedRows(ViewInfo view, String filters)
+      throws QueryFailedException, InterruptedException {
+    String sql = "SELECT count() AS c FROM (%s) SETTINGS additional_table_filters = %s";
+    return server.query(sql.formatted(view.select(), filters), Map.of()).get(0).getLong("c");
   }
 
   private void readViews() throws QueryFailedException, InterruptedException {
@@ -77,11 +110,9 @@ public final class ViewRepair implements DependentViews {
     }
   }
 
-  private boolean hasRows(ViewInfo view, SealedBlock block)
-      throws QueryFailedException, InterruptedException {
-    return finders
-        .computeIfAbsent(view.target().name(), name -> new BlockFinder(server, name.toString()))
-        .contains(block);
+  private BlockFinder finder(ViewInfo view) {
+    return finders.computeIfAbsent(
+        view.target().name(), name -> new BlockFinder(server, name.database(), name.table()));
   }
 
   /** Counts the block's rows in the source table. A block that is stored twice counts twice. */
@@ -94,39 +125,49 @@ public final class ViewRepair implements DependentViews {
   }
 
   /**
-   * Builds an INSERT that runs the view's SELECT, with each source table filtered by the block.
-   * FINAL reads the whole table, so it is used only if the block is stored twice.
+   * Returns the value of {@code additional_table_filters} that limits each source table to the
+   * block. The filters are SQL inside a setting, so their token cannot be a query parameter.
    *
-   * <p>The result is inserted as one block, and so atomically: after a partial insert the view
-   * would look complete. The settings precede the SELECT, which may have its own. The filters are
-   * SQL inside a setting, so their token cannot be a query parameter.
+   * @param partFilter a further condition for the sink's table
    */
-  private String backfillSql(ViewInfo view, SealedBlock block, long rows) {
-    String blockFilter = SqlText.literal("ingest_block = '%s'".formatted(block.token()));
-    String filters =
-        Stream.concat(
-                Stream.of(table.toString()),
-                views.stream()
-                    .map(ViewInfo::target)
-                    .map(target -> target.name().database() + "." + target.name().table()))
-            .distinct()
-            .map(name -> SqlText.literal(name) + ": " + blockFilter)
-            .collect(Collectors.joining(", ", "{", "}"));
+  private String filters(SealedBlock block, String partFilter) {
+    String blockFilter = "ingest_block = '%s'".formatted(block.token());
+    Map<String, String> filters = new HashMap<>();
+    for (ViewInfo view : views) {
+      TableName target = view.target().name();
+      filters.put(target.database() + "." + target.table(), blockFilter);
+    }
+    filters.put(table.toString(), blockFilter + " AND " + partFilter);
+    return filters.entrySet().stream()
+        .map(filter -> SqlText.literal(filter.getKey()) + ": " + SqlText.literal(filter.getValue()))
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  /**
+   * Inserts the result of the view's SELECT as one block, and so atomically: after a partial insert
+   * the view would look complete. The settings precede the SELECT, which may have its own.
+   *
+   * @param storedTwice whether to use FINAL, which reads the whole table
+   */
+  private void backfill(ViewInfo view, String filters, boolean storedTwice)
+      throws QueryFailedException, InterruptedException {
     String oneBlock =
         ReservedSettings.oneBlock().entrySet().stream()
             .map(setting -> setting.getKey() + " = " + setting.getValue())
             .collect(Collectors.joining(", "));
-    return """
+    String sql =
+        """
         INSERT INTO %s (%s)
         SETTINGS insert_deduplicate = 0, async_insert = 0, max_insert_threads = 1, %s,
             final = %d, additional_table_filters = %s
         %s"""
-        .formatted(
-            view.target().name(),
-            view.columns().stream().map(SqlText::identifier).collect(Collectors.joining(", ")),
-            oneBlock,
-            rows > block.rows() ? 1 : 0,
-            filters,
-            view.select());
+            .formatted(
+                view.target().name(),
+                view.columns().stream().map(SqlText::identifier).collect(Collectors.joining(", ")),
+                oneBlock,
+                storedTwice ? 1 : 0,
+                filters,
+                view.select());
+    server.query(sql, Map.of());
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.sink.clickhouse.internal.client;
 
 import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -13,39 +14,88 @@ import java.util.Map;
  */
 public final class BlockFinder {
   /** A part's name is partition_first_last_level. Its third segment numbers its latest insert. */
+  private static final String PART_NUMBER = "toInt64OrZero(splitByChar('_', _part)[3])";
+
   private static final String FIND_BLOCK =
       """
-      WITH toInt64OrZero(splitByChar('_', _part)[3]) AS _part_number
+      WITH %s AS _part_number
       SELECT count() AS found_rows, max(_part_number) AS last_part
-      FROM %s
+      FROM {database:Identifier}.{table:Identifier}
       WHERE ingest_block = {block:String} AND _part_number >= {first_part:Int64}""";
+
+  /** A merge gives its part a new time, and the highest number of its sources. */
+  private static final String FIRST_RECENT_PART =
+      """
+      SELECT ifNull(minOrNull(max_block_number), toInt64(9223372036854775807)) AS first_part
+      FROM system.parts
+      WHERE database = {database:String} AND table = {table:String} AND active
+          AND modification_time >= toDateTime({since:Int64})""";
+
+  /** How far the clock that sealed a block may be ahead of the server's. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
   /** How many inserts a block may precede the previous one, because inserts run in parallel. */
   private static final int MAX_REORDERING = 16;
 
   private final ServerConnection server;
+  private final String database;
   private final String table;
   private long firstPart;
 
-  /** Creates a finder for a table, whose name must be quoted. */
-  public BlockFinder(ServerConnection server, String table) {
+  /**
+   * The result of a search.
+   *
+   * @param rows how many rows of the block the table has
+   * @param firstPart no part with a lower number was read
+   */
+  public record Found(long rows, long firstPart) {
+    /** Returns a condition in SQL that limits a query to the parts that were read. */
+    public String partFilter() {
+      return PART_NUMBER + " >= " + firstPart;
+    }
+  }
+
+  /** Creates a finder for a table. */
+  public BlockFinder(ServerConnection server, String database, String table) {
     this.server = server;
+    this.database = database;
     this.table = table;
   }
 
   /** Whether the table has a row of the block. */
   public boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException {
-    return (firstPart > 0 && find(block, firstPart)) || find(block, 0);
+    return (firstPart > 0 && count(block, firstPart) > 0) || count(block, 0) > 0;
   }
 
-  private boolean find(SealedBlock block, long fromPart)
-      throws QueryFailedException, InterruptedException {
-    Map<String, Object> parameters = Map.of("block", block.token(), "first_part", fromPart);
-    GenericRecord result = server.query(FIND_BLOCK.formatted(table), parameters).get(0);
-    if (result.getLong("found_rows") == 0) {
-      return false;
+  /**
+   * Counts the block's rows in the parts that were written since the block was sealed. So a search
+   * for a missing block does not read the whole table, unless the user may not read {@code
+   * system.parts}.
+   */
+  public Found findRecent(SealedBlock block) throws QueryFailedException, InterruptedException {
+    long since = Math.max(0, block.sealedAtMillis() - MAX_CLOCK_SKEW.toMillis()) / 1000;
+    Map<String, Object> parameters = Map.of("database", database, "table", table, "since", since);
+    long fromPart = 0;
+    try {
+      fromPart = server.query(FIRST_RECENT_PART, parameters).get(0).getLong("first_part");
+    } catch (QueryFailedException e) {
+      if (e.kind() != FailureKind.MISCONFIGURED) {
+        throw e;
+      }
     }
-    firstPart = result.getLong("last_part") - MAX_REORDERING;
-    return true;
+    return new Found(count(block, fromPart), fromPart);
+  }
+
+  private long count(SealedBlock block, long fromPart)
+      throws QueryFailedException, InterruptedException {
+    Map<String, Object> parameters =
+        Map.of(
+            "database", database, "table", table, "block", block.token(), "first_part", fromPart);
+    GenericRecord result = server.query(FIND_BLOCK.formatted(PART_NUMBER), parameters).get(0);
+    long rows = result.getLong("found_rows");
+    if (rows > 0) {
+      firstPart = Math.max(fromPart, result.getLong("last_part") - MAX_REORDERING);
+    }
+    return rows;
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import java.util.Optional;
 
 /** The operations on the target table that {@link VerifyingInserter} needs. */
 public interface BlockStore {
@@ -14,4 +15,13 @@ public interface BlockStore {
 
   /** Whether the table has a row of the block. */
   boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException;
+
+  /**
+   * Looks for a block whose token the server may have lost.
+   *
+   * @return empty if the table has no row of the block, or if the server has been running since the
+   *     block was sealed
+   */
+  Optional<BlockFinder.Found> findAfterRestart(SealedBlock block)
+      throws QueryFailedException, InterruptedException;
 }

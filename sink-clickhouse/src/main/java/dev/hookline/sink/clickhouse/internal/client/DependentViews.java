@@ -9,7 +9,18 @@ public interface DependentViews {
   /**
    * Adds the rows of a block to each view that is missing them.
    *
-   * @param block must be in the table
+   * @param block must have been sent again, and be in the table
    */
   void repair(SealedBlock block) throws QueryFailedException, InterruptedException;
+
+  /**
+   * Completes the views from the table's rows, so that the block need not be sent again.
+   *
+   * @param found the block's rows in the table
+   * @return false if a view may need the insert itself
+   */
+  default boolean completeWithoutInsert(SealedBlock block, BlockFinder.Found found)
+      throws QueryFailedException, InterruptedException {
+    return false;
+  }
 }

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -85,7 +86,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   public ServerConnection(ConnectionSettings settings, TargetTable target) {
     this.settings = settings;
     this.target = target;
-    this.finder = new BlockFinder(this, target.quoted());
+    this.finder = new BlockFinder(this, target.database(), target.table());
   }
 
   /** The server's address. */
@@ -141,6 +142,17 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   @Override
   public boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException {
     return finder.contains(block);
+  }
+
+  @Override
+  public Optional<BlockFinder.Found> findAfterRestart(SealedBlock block)
+      throws QueryFailedException, InterruptedException {
+    long uptimeSeconds = query("SELECT uptime() AS seconds", Map.of()).get(0).getLong("seconds");
+    // After a reboot the clock may be behind.
+    long ageMillis = Math.abs(System.currentTimeMillis() - block.sealedAtMillis());
+    return uptimeSeconds * 1000 > ageMillis
+        ? Optional.empty()
+        : Optional.of(finder.findRecent(block)).filter(found -> found.rows() > 0);
   }
 
   @Override

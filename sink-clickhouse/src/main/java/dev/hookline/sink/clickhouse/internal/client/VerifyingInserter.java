@@ -4,6 +4,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The same can happen in the target table of a materialized view. So the views are repaired once
  * the block is found in the table.
+ *
+ * <p>A power cut causes the reverse: the rows are synced, but the token is not. So if the server
+ * has restarted, a block that the table has is not sent again. Without a restart it is sent again,
+ * because only its token keeps an attempt that still runs from filling a view twice.
  *
  * <p>A merge may have removed all rows of a written block, because newer versions replaced them.
  * The block is then sent again, and the newer versions still win.
@@ -58,7 +63,22 @@ public final class VerifyingInserter {
       misses = 0;
       tokenSuffix = 0;
     }
+    try {
+      if (needsVerification && isComplete(block)) {
+        return new Written();
+      }
+    } catch (QueryFailedException e) {
+      if (e.kind().isRetried()) {
+        return e.asOutcome();
+      }
+      LOG.warn("sending {} again, though the table may have it: {}", block, e.getMessage());
+    }
     return send(block);
+  }
+
+  private boolean isComplete(SealedBlock block) throws QueryFailedException, InterruptedException {
+    Optional<BlockFinder.Found> found = table.findAfterRestart(block);
+    return found.isPresent() && views.completeWithoutInsert(block, found.get());
   }
 
   private InsertOutcome send(SealedBlock block) throws InterruptedException {

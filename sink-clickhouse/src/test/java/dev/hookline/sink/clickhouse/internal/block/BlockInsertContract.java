@@ -9,6 +9,7 @@ import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.check.ViewRepair;
+import dev.hookline.sink.clickhouse.internal.client.BlockFinder;
 import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
@@ -262,6 +263,42 @@ abstract class BlockInsertContract {
 
     tables.insert(target, block);
     assertThat(server.number("SELECT count() FROM $db.objects FINAL")).isEqualTo(41);
+  }
+
+  @Test
+  void completesAViewThatHasOnlySomeRowsOfABlock() throws Exception {
+    TargetTable target = tables.create("partly", NUMBERED, "ReplacingMergeTree ORDER BY n");
+    server.run(
+        "CREATE TABLE $db.partly_rows (n UInt32, ingest_block UUID) ENGINE = ReplacingMergeTree ORDER"
+            + " BY (n, ingest_block) SETTINGS "
+            + WINDOW);
+    server.run(
+        "CREATE MATERIALIZED VIEW $db.partly_view TO $db.partly_rows AS SELECT * FROM $db.partly");
+    SealedBlock block = TestBlocks.of(NUMBERED, numbers(41), NUMBER);
+    tables.insert(target, block);
+    server.run("ALTER TABLE $db.partly_rows DELETE WHERE n > 9 SETTINGS mutations_sync = 1");
+
+    assertThat(completeWithoutInsert(target, block, 40)).as("a merge replaced a row").isFalse();
+    assertThat(completeWithoutInsert(target, block, 41)).isTrue();
+    assertThat(server.number("SELECT count() FROM $db.partly_rows FINAL")).isEqualTo(41);
+
+    for (String view :
+        List.of(
+            "TO $db.partly_rows AS SELECT n + 100 AS n, ingest_block FROM $db.partly",
+            "ENGINE = SummingMergeTree ORDER BY () AS SELECT count() AS c FROM $db.partly",
+            "ENGINE = ReplacingMergeTree ORDER BY ingest_block AS SELECT * FROM $db.partly_rows")) {
+      server.run("CREATE MATERIALIZED VIEW $db.partly_other " + view);
+      assertThat(completeWithoutInsert(target, block, 41)).as(view).isFalse();
+      server.run("DROP VIEW $db.partly_other");
+    }
+  }
+
+  private boolean completeWithoutInsert(TargetTable target, SealedBlock block, long storedRows)
+      throws Exception {
+    try (ServerConnection connection = server.connection(target)) {
+      return new ViewRepair(connection, target)
+          .completeWithoutInsert(block, new BlockFinder.Found(storedRows, 0));
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class VerifyingInserterTest {
@@ -133,6 +134,11 @@ class VerifyingInserterTest {
     public InsertOutcome insert(SealedBlock block, String deduplicationToken) {
       tokens.add(deduplicationToken);
       return outcomes.isEmpty() ? new Written() : outcomes.remove();
+    }
+
+    @Override
+    public Optional<BlockFinder.Found> findAfterRestart(SealedBlock block) {
+      return Optional.empty();
     }
 
     @Override
