@@ -7,6 +7,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.maintenance.rejects.RejectFilter;
 import dev.hookline.maintenance.rejects.RejectRow;
@@ -116,7 +117,11 @@ public final class RejectsCommand {
     RejectTable table = new RejectTable(installation.requireWriter(), terminal::log);
     List<String> replayed = new ArrayList<>();
     List<String> refused = new ArrayList<>();
-    try (Replay replay = new Replay(installation.kafka(), table)) {
+    boolean jobRuns = new FlinkClient(installation.flink()).runningJob().value().isPresent();
+    if (!jobRuns) {
+      terminal.log("the job does not run, so the replay cannot confirm that it stores the events");
+    }
+    try (Replay replay = new Replay(installation.kafka(), table, jobRuns)) {
       replay.run(
           filter,
           outcome -> {

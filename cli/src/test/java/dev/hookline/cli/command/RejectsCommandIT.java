@@ -2,12 +2,14 @@ package dev.hookline.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.audit.AuditedLog;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -118,6 +121,46 @@ class RejectsCommandIT extends AuditedLog {
     assertThat(rejects("list --json").json().findValuesAsText("id"))
         .containsExactly("1/1", "0/2", "0/3", "0/90", "0/91");
     assertThat(rejects("show 0/4").out()).contains("replayed", "{\"x\": \"xxx");
+  }
+
+  /** The test writes the job's rows. */
+  @Test
+  void aRejectThatTheJobRejectsAgainStaysOpen() throws Exception {
+    reject(93, "column_limit", "wide", opened());
+    reject(94, "column_limit", "fits", opened());
+    assertThat(rejects("replay 0/93").out()).contains("0/93 refused: only the job can tell");
+
+    try (StubServer flink = new StubServer()) {
+      flink.stub(
+          "/jobs/overview",
+          """
+          {"jobs": [{"state": "RUNNING", "tasks": {"total": 1, "running": 1}}]}""");
+      String settings = Files.readString(installationFile);
+      Files.writeString(
+          installationFile, settings.replaceFirst("flink: .*", "flink: " + flink.base()));
+      var replay = CompletableFuture.supplyAsync(() -> rejects("replay 0/93 0/94"));
+      await().atMost(TIMEOUT).pollInSameThread().until(() -> !records("fits").isEmpty());
+      var sent = records("wide").get(0);
+      run(
+          """
+          INSERT INTO rejected_events
+          SELECT * REPLACE (%d AS kafka_partition, %d AS kafka_offset, 'too wide' AS detail, generateUUIDv7() AS ingest_block)
+          FROM rejected_events WHERE event_id = 'wide'"""
+              .formatted(sent.partition(), sent.offset()));
+      run(
+          """
+          INSERT INTO normalized_events (org, source, event_id, content_hash, ingest_block)
+          VALUES ('acme', 'github', 'fits', '%s', generateUUIDv7())"""
+              .formatted(ContentHash.of(opened())));
+
+      assertThat(replay.get().exitCode()).isOne();
+      assertThat(replay.get().out())
+          .contains(
+              "0/93 refused: the job rejected it again with column_limit (too wide)", "0/94 sent");
+    }
+    assertThat(rejects("list --json --reason column_limit").json().findValuesAsText("id"))
+        .containsExactly("0/93");
+    assertThat(rejects("show 0/94").out()).contains("replayed");
   }
 
   @Test

@@ -52,6 +52,11 @@ public record RejectFilter(
     return new RejectFilter(List.of(id), Optional.empty(), Optional.empty(), 1);
   }
 
+  /** Selects the rejects with these ids. There must be at least one id. */
+  static RejectFilter ofAll(List<String> ids) {
+    return new RejectFilter(ids, Optional.empty(), Optional.empty(), MAX_LIMIT);
+  }
+
   private static void require(boolean condition, String rule, Object value) {
     if (!condition) {
       throw HooklineException.error(rule + "; got '" + value + "'");

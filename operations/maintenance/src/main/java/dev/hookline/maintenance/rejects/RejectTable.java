@@ -30,7 +30,7 @@ public final class RejectTable {
   /** The state of a reject whose event is in the log again, or has a row. */
   static final String REPLAYED = "replayed";
 
-  private static final String DROPPED = "dropped";
+  static final String DROPPED = "dropped";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Within a partition the order is that of the log, which decides which duplicate counts. */
@@ -73,6 +73,18 @@ public final class RejectTable {
    * filter matches no reject.
    */
   public List<RejectRow> find(RejectFilter filter) {
+    List<RejectRow> rows = select(filter);
+    Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
+    for (String id : filter.ids()) {
+      if (!found.contains(id)) {
+        throw HooklineException.error("no reject " + id + " matches: see 'hookline rejects list'");
+      }
+    }
+    return rows;
+  }
+
+  /** Like {@link #find}, but an id need not match. */
+  List<RejectRow> select(RejectFilter filter) {
     List<RejectRow> rows = new ArrayList<>();
     AtomicLong total = new AtomicLong();
     clickHouse.forEachRow(
@@ -85,12 +97,6 @@ public final class RejectTable {
       warnings.accept(
           "only %s of %s rejects: raise --limit, or narrow by --reason or --org"
               .formatted(rows.size(), total));
-    }
-    Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
-    for (String id : filter.ids()) {
-      if (!found.contains(id)) {
-        throw HooklineException.error("no reject " + id + " matches: see 'hookline rejects list'");
-      }
     }
     return rows;
   }

@@ -1,6 +1,7 @@
 package dev.hookline.maintenance.rejects;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.RecordCodec;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,27 +29,40 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Appends rejected records to the log again, under their identity. It bypasses the gateway, whose
  * claim would treat them as duplicates. A reject is marked only after Kafka's acknowledgement, so a
  * killed replay causes at most duplicates, which the job drops.
+ *
+ * <p>Only the job knows its columns and its version. So while the job runs, a reject is marked only
+ * after its event has a row.
  */
 public final class Replay implements AutoCloseable {
 
   private static final int SEND_TIMEOUT_MILLIS = 30_000;
-  private static final int MARK_BATCH_SIZE = 100;
+  private static final int BATCH_SIZE = 1_000;
+  private static final Duration JOB_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
    * What happened to one reject.
    *
-   * @param replayed false if it was refused and keeps its state
+   * @param replayed false if it keeps its state
    * @param text the message for the user
    */
   public record Result(String id, boolean replayed, String text) {}
 
   private final RejectTable table;
+  private final boolean jobRuns;
   private final WebhookLog log;
   private final KafkaProducer<byte[], byte[]> producer;
 
+  /** The rejects that wait for the job, by the partition/offset of their new record. */
+  private final Map<String, RejectRow> pending = new LinkedHashMap<>();
+
+  /** The rejects to mark as replayed at the end of the batch. */
+  private final List<RejectRow> done = new ArrayList<>();
+
   /** Opens the clients. The table must be open for writing. */
-  public Replay(KafkaConfig kafka, RejectTable table) {
+  public Replay(KafkaConfig kafka, RejectTable table, boolean jobRuns) {
     this.table = table;
+    this.jobRuns = jobRuns;
     Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
@@ -59,30 +74,79 @@ public final class Replay implements AutoCloseable {
   }
 
   /**
-   * Replays the selected rejects, and reports each at once.
+   * Replays the selected rejects, and reports each as soon as its result is known.
    *
    * @throws HooklineException if Kafka or ClickHouse fails; it is safe to run it again
    */
   public void run(RejectFilter filter, Consumer<Result> results) throws InterruptedException {
     List<RejectRow> rejects = table.find(filter);
     Map<String, String> counted = table.countedHashes(filter);
-    List<RejectRow> done = new ArrayList<>();
     for (RejectRow reject : rejects) {
       try {
-        results.accept(new Result(reject.id(), true, replay(reject, counted)));
-        done.add(reject);
+        replay(reject, counted, results);
       } catch (ReplayPlan.NotReplayableException e) {
         results.accept(new Result(reject.id(), false, "refused: " + e.getMessage()));
       }
-      if (done.size() == MARK_BATCH_SIZE) {
-        table.mark(done, RejectTable.REPLAYED);
-        done.clear();
+      if (done.size() + pending.size() == BATCH_SIZE) {
+        finishBatch(results);
       }
     }
-    table.mark(done, RejectTable.REPLAYED);
+    finishBatch(results);
   }
 
-  private String replay(RejectRow reject, Map<String, String> counted)
+  private void finishBatch(Consumer<Result> results) throws InterruptedException {
+    long deadline = System.nanoTime() + JOB_TIMEOUT.toNanos();
+    Sleeper.SYSTEM.pollUntil(deadline, POLL_INTERVAL, () -> pending.isEmpty() || pollJob(results));
+    String timedOut =
+        "sent, but it has no row after %d s; check 'hookline status', and replay it again"
+            .formatted(JOB_TIMEOUT.toSeconds());
+    pending.values().forEach(reject -> results.accept(new Result(reject.id(), false, timedOut)));
+    pending.clear();
+    table.mark(done, RejectTable.REPLAYED);
+    done.clear();
+  }
+
+  /** Reports what the job has stored or rejected. Returns whether nothing is pending any more. */
+  private boolean pollJob(Consumer<Result> results) {
+    Map<String, String> counted =
+        table.countedHashes(
+            RejectFilter.ofAll(pending.values().stream().map(RejectRow::id).toList()));
+    List<RejectRow> repeated = new ArrayList<>();
+    for (RejectRow row : table.select(RejectFilter.ofAll(List.copyOf(pending.keySet())))) {
+      RejectRow reject = pending.get(row.id());
+      // An offset can be reused. The event of a window_expired has a row.
+      if (reject != null
+          && !row.equals(reject)
+          && row.identity().equals(reject.identity())
+          && !row.has(RejectReason.WINDOW_EXPIRED)) {
+        String text =
+            "refused: the job rejected it again with %s (%s); upgrade the job, or drop it";
+        results.accept(new Result(reject.id(), false, text.formatted(row.reason(), row.detail())));
+        pending.remove(row.id());
+        repeated.add(row);
+      }
+    }
+    table.mark(repeated, RejectTable.DROPPED); // The list keeps the first reject only.
+    Map.copyOf(pending)
+        .forEach(
+            (newId, reject) -> {
+              if (reject.contentHash().equals(counted.get(reject.identity()))) {
+                pending.remove(newId);
+                succeed(
+                    reject,
+                    "sent %s as %s, and it has a row".formatted(reject.identity(), newId),
+                    results);
+              }
+            });
+    return pending.isEmpty();
+  }
+
+  private void succeed(RejectRow reject, String text, Consumer<Result> results) {
+    results.accept(new Result(reject.id(), true, text));
+    done.add(reject);
+  }
+
+  private void replay(RejectRow reject, Map<String, String> counted, Consumer<Result> results)
       throws ReplayPlan.NotReplayableException, InterruptedException {
     if (reject.has(RejectReason.WINDOW_EXPIRED)) {
       throw new ReplayPlan.NotReplayableException(
@@ -90,7 +154,8 @@ public final class Replay implements AutoCloseable {
     }
     // The job forgets an identity after some time. Then a duplicate would become a second row.
     if (reject.contentHash().equals(counted.get(reject.identity()))) {
-      return "already has a row; nothing sent";
+      succeed(reject, "already has a row; nothing sent", results);
+      return;
     }
     if (reject.has(RejectReason.IDENTITY_CONFLICT) || counted.containsKey(reject.identity())) {
       throw new ReplayPlan.NotReplayableException(
@@ -101,6 +166,10 @@ public final class Replay implements AutoCloseable {
       throw new ReplayPlan.NotReplayableException(
           "the worker's payloadRetention has deleted its payload; import the event, or drop it");
     }
+    if (reject.has(RejectReason.COLUMN_LIMIT) && !jobRuns) {
+      throw new ReplayPlan.NotReplayableException(
+          "only the job can tell whether it fits its columns now; replay it while the job runs");
+    }
     Optional<WireRecord> original = RejectedRecords.find(log, reject);
     WebhookRecord record =
         original.isPresent()
@@ -108,7 +177,12 @@ public final class Replay implements AutoCloseable {
             : ReplayPlan.ofRow(reject, table.payload(reject), Instant.now());
     try {
       var sent = producer.send(kafkaRecord(record)).get();
-      return "sent %s as %d/%d".formatted(record.identity(), sent.partition(), sent.offset());
+      String newId = sent.partition() + "/" + sent.offset();
+      if (jobRuns) {
+        pending.put(newId, reject);
+      } else {
+        succeed(reject, "sent %s as %s".formatted(record.identity(), newId), results);
+      }
     } catch (ExecutionException | KafkaException e) {
       throw HooklineException.error(
           "Kafka did not acknowledge %s (%s): it is safe to run the command again"
