@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The normalized strings that one place in a payload has for one person. Such a place is an
@@ -74,6 +75,10 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
         || (logins.isEmpty()
             && containsAny(
                 known, names.stream().filter(name -> !Term.isSingleWord(name)).toList()));
+  }
+
+  List<String> loginsAndAddresses() {
+    return Stream.concat(logins.stream(), addresses.stream()).toList();
   }
 
   private static boolean containsAny(Set<String> known, Collection<String> texts) {

@@ -5,8 +5,10 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +76,12 @@ public final class PersonSearch {
   /** The person's accounts, such as {@code github:583231}. */
   private final Set<String> accountIds = new HashSet<>();
 
+  private final Set<String> given = new HashSet<>();
+  private final Set<String> searched = new HashSet<>();
+
+  /** The authors and accounts in payloads that have a given string, whoever they are. */
+  private final Set<PersonFields> withGivenString = new LinkedHashSet<>();
+
   private PersonSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
     this.clickHouse = clickHouse;
     this.payloads = new PayloadSearch(clickHouse, progress);
@@ -83,7 +91,8 @@ public final class PersonSearch {
    * Returns what to erase. It changes nothing.
    *
    * @param clickHouse must be allowed to read payloads
-   * @throws HooklineException if a given string cannot name a person, or the search finds over 50
+   * @throws HooklineException if a given string cannot name a person or names several people, or
+   *     the search finds over 50
    */
   public static Result find(
       ClickHouseClient clickHouse, Request request, Consumer<String> progress) {
@@ -98,10 +107,12 @@ public final class PersonSearch {
                 .formatted(text, Term.MAX_LENGTH));
       }
       add(text, true, "given");
+      given.add(Term.normalize(text));
     }
     clickHouse.forEach(Sql.of(ACCOUNTS), AccountRow.class, row -> accounts.add(normalize(row)));
     if (request.findOtherStrings()) {
       findOtherStrings();
+      followGivenNames();
     }
     return new Result(
         terms(request),
@@ -133,7 +144,6 @@ public final class PersonSearch {
     Sql documents = Sql.of("SELECT document FROM catalogs");
     List<JsonNode> catalogs =
         clickHouse.strings(documents).stream().map(JsonStrings::parse).toList();
-    Set<String> searched = new HashSet<>();
     for (int round = 0; round < MAX_ROUNDS && !searched.containsAll(identifying); round++) {
       accounts.forEach(this::followAccount);
       catalogs.forEach(catalog -> catalog.path("people").forEachEntry(this::followCatalogEntry));
@@ -143,6 +153,38 @@ public final class PersonSearch {
       payloads.read(
           strings, payload -> PersonFields.findAll(JsonStrings.parse(payload), "", this::follow));
     }
+  }
+
+  /** If only names are given, follows the author or the account that has them. */
+  private void followGivenNames() {
+    if (given.stream().anyMatch(text -> text.contains("@"))
+        || accounts.stream().anyMatch(account -> hasGiven(account.logins()))
+        || withGivenString.stream().anyMatch(fields -> hasGiven(fields.logins()))) {
+      return;
+    }
+    List<PersonFields> candidates = List.copyOf(withGivenString);
+    if (candidates.stream()
+        .allMatch(fields -> Collections.disjoint(fields.logins(), identifying))) {
+      candidates.stream()
+          .filter(fields -> !fields.belongTo(identifying))
+          .findFirst()
+          .ifPresent(this::addAll);
+      findOtherStrings();
+    }
+    if (!candidates.stream().allMatch(fields -> fields.belongTo(identifying))) {
+      throw HooklineException.error(
+          "several people may have this name: %s; add the person's logins and addresses, or erase only the name with --only"
+              .formatted(
+                  candidates.stream()
+                      .map(PersonFields::loginsAndAddresses)
+                      .distinct()
+                      .limit(MAX_TERMS)
+                      .toList()));
+    }
+  }
+
+  private boolean hasGiven(List<String> strings) {
+    return !Collections.disjoint(given, strings);
   }
 
   private static KnownAccount normalize(AccountRow row) {
@@ -182,10 +224,18 @@ public final class PersonSearch {
 
   private void follow(PersonFields fields) {
     if (fields.belongTo(identifying)) {
-      fields.logins().forEach(login -> add(login, true, "payloads"));
-      fields.names().forEach(name -> addName(name, "payloads"));
-      fields.addresses().forEach(address -> add(address, true, "payloads"));
+      addAll(fields);
     }
+    if (hasGiven(fields.logins())
+        || (hasGiven(fields.names()) && !fields.loginsAndAddresses().isEmpty())) {
+      withGivenString.add(fields);
+    }
+  }
+
+  private void addAll(PersonFields fields) {
+    fields.logins().forEach(login -> add(login, true, "payloads"));
+    fields.names().forEach(name -> addName(name, "payloads"));
+    fields.addresses().forEach(address -> add(address, true, "payloads"));
   }
 
   private void addName(String name, String origin) {

@@ -2,6 +2,7 @@ package dev.hookline.maintenance.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
@@ -142,6 +143,36 @@ class OrdinaryWordsIT {
     events.flush(this::run);
 
     assertThat(nameByJson.values()).allMatch(name -> find(name, List.of()).terms().size() == 2);
+  }
+
+  @Test
+  void aNameLeadsToItsAuthorButNotToTheCommitterOrANamesake() {
+    String commit =
+        """
+        {"pusher": {"name": "pat", "email": "pat@example.com"}, "commits": [{
+         "committer": {"name": "Cy Young", "username": "cyoung", "email": "cy@example.com"},
+         "author": {"name": "%s", "username": "%s", "email": "%s@example.com"}}]}""";
+    store(commit.formatted("Zoe Quill", "zquill", "zq"));
+    store(commit.formatted("Zoe Quill", "zquill-gitea", "zq"));
+    store(commit.formatted("Teller", "", "rjt"));
+    store(commit.formatted("John Smith", "jsmith", "js"));
+    store(commit.formatted("John Smith", "smithy", "smithy"));
+    store(commit.formatted("Smithy", "forge7", "forge"));
+    events.flush(this::run);
+
+    assertThat(find("Zoe Quill", List.of()).terms())
+        .map(Term::text)
+        .containsExactlyInAnyOrder("zoe quill", "zquill", "zquill-gitea", "zq@example.com");
+    assertThat(find("Teller", List.of()).terms())
+        .map(Term::text)
+        .containsExactly("teller", "rjt@example.com");
+    assertThatThrownBy(() -> find("John Smith", List.of()))
+        .hasMessageContainingAll("several people", "jsmith", "smithy");
+    var byLogin =
+        new PersonSearch.Request(List.of("John Smith", "smithy"), List.of(), List.of(), true);
+    assertThat(PersonSearch.find(writer, byLogin, step -> {}).terms())
+        .map(Term::text)
+        .containsExactly("john smith", "smithy", "smithy@example.com");
   }
 
   @Test
