@@ -8,7 +8,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ or $labels.component $labels.job }} is down."
+          summary: "{{ or $labels.component $labels.job }} is down, or does not respond."
           runbook: Run 'hookline status' and start the component. After the gateway or Kafka, redeliver GitHub's failed webhooks.
 
       - alert: HooklineDeliveriesFail

@@ -97,7 +97,9 @@ public final class Gateway implements AutoCloseable {
     components.push(() -> publisher.close(FLUSH_TIMEOUT));
     IdempotencyStore store = openClaimStore(clock);
     components.push(store);
-    config.redis().ifPresent(redis -> metrics.registerRedis());
+    if (store instanceof RedisIdempotencyStore redis) {
+      metrics.registerRedis(() -> redis.warmUp(WARM_UP_TIMEOUT));
+    }
     server =
         new GatewayServer(config, new Claims(store, topic::topicId), publisher, clock, metrics);
     SettingsReloader settings =

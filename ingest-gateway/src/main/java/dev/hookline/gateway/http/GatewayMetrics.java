@@ -47,12 +47,17 @@ public final class GatewayMetrics {
     new ProcessorMetrics().bindTo(registry);
   }
 
-  /** Adds the gauge of Redis. A gateway that keeps its claims in memory has none. */
-  public void registerRedis() {
+  /**
+   * Adds the gauge of Redis. A gateway that keeps its claims in memory has none.
+   *
+   * @param responds asks Redis; called after a failed claim, because the next delivery may be hours
+   *     away
+   */
+  public void registerRedis(BooleanSupplier responds) {
     gauge(
         "last.claim.succeeded",
-        "1 if Redis responded to the last claim, else 0",
-        () -> lastClaimSucceeded);
+        "1 if Redis responded to the last claim or responds again, else 0",
+        () -> lastClaimSucceeded == 0 && responds.getAsBoolean() ? 1 : lastClaimSucceeded);
   }
 
   void registerInFlight(InFlightRequests requests) {

@@ -87,7 +87,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     return config.build();
   }
 
-  /** Connects before the first delivery. Returns whether Redis responded within the timeout. */
+  /** Connects without a delivery. Returns whether Redis responded within the timeout. */
   public boolean warmUp(Duration timeout) {
     return call(pipeline -> pipeline.eval("return 1"), timeout, reply -> true, false).join();
   }

@@ -120,9 +120,13 @@ class DegradationIT {
       assertThat(responses).allSatisfy(a -> assertThat(a.status()).isEqualTo(202));
       assertThat(claims("unavailable") - before).isEqualTo(20);
       assertThat(admin.isReady()).as("readiness does not depend on Redis").isTrue();
+      assertThat(admin.metric("hookline_gateway_last_claim_succeeded", "")).isZero();
     } finally {
       STACK.redis().restart();
     }
+    await("the gauge to recover without a delivery")
+        .atMost(TIMEOUT)
+        .until(() -> admin.metric("hookline_gateway_last_claim_succeeded", "") == 1);
     double acquired = claims("acquired");
     await("claims to be acquired again")
         .atMost(TIMEOUT)

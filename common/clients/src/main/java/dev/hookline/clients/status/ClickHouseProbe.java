@@ -40,14 +40,21 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       readFacts(status);
       status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
-      boolean unreachable = e.getCause() instanceof IOException;
-      Health.State state = unreachable ? Health.State.DOWN : Health.State.NOT_READY;
       // The error code depends on the file: 107 for a column, 1001 for its marks.
       status.clickHouseLostFiles =
           e.isRejected() && e.getMessage().contains("No such file or directory");
       String advice = status.clickHouseLostFiles ? Completeness.LOST_FILES + " " : "";
-      status.set(Component.CLICKHOUSE, new Health(state, advice + e.getMessage()));
+      status.set(Component.CLICKHOUSE, healthAfter(e, advice + e.getMessage()));
     }
+  }
+
+  private static Health healthAfter(ClickHouseException failure, String problem) {
+    if (failure.getCause() instanceof IOException cause) {
+      return Health.ofFailure(cause, problem);
+    }
+    return problem.contains("TIMEOUT_EXCEEDED")
+        ? new Health(Health.State.UNKNOWN, problem)
+        : Health.notReady(problem);
   }
 
   static void warnOfFullDisk(Status status) {

@@ -13,6 +13,7 @@ import dev.hookline.clients.progress.FactProgress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
   /** The job reads this many records in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
 
+  private static final Completeness UNKNOWN =
+      warning("Status unknown", "A component did not respond in time. It may be slow or down.");
+
   private static Completeness bad(String title, String reason) {
     return new Completeness("bad", title, reason, null);
   }
@@ -64,6 +68,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
     if (status.clickHouseLostFiles) {
       return bad("ClickHouse has lost data", LOST_FILES);
     }
+    if (status.isUnknown(CLICKHOUSE)) {
+      return UNKNOWN;
+    }
     if (!status.isUp(CLICKHOUSE)) {
       return bad(
           "ClickHouse is down",
@@ -84,7 +91,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
       return bad(
           "Audit failed", "The last audit found differences. Run 'hookline audit' to see them.");
     }
-    if (!status.isUp(GATEWAY) || !status.isUp(ADMIN)) {
+    if (Stream.of(GATEWAY, ADMIN).anyMatch(port -> !status.isUp(port) && !status.isUnknown(port))) {
       return bad(
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
@@ -95,6 +102,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
           "Some metrics are stale",
           "The worker cannot compute some facts, and keeps their old values."
               + " 'hookline status' names them, with the error.");
+    }
+    if (Stream.of(GATEWAY, ADMIN, JOB).anyMatch(status::isUnknown)) {
+      return UNKNOWN;
     }
     return lagReason(status)
         .or(() -> factLagReason(status, facts))

@@ -25,8 +25,8 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
     status.set(Component.ADMIN, ready);
     // Any response, such as 404, shows that the port is open.
     Health port = gateway.map(address -> Health.ofHttp(address, "/")).orElse(ready);
-    status.set(Component.GATEWAY, port.state() == Health.State.DOWN ? port : Health.UP);
-    if (ready.state() == Health.State.DOWN) {
+    status.set(Component.GATEWAY, port.responds() ? Health.UP : port);
+    if (!ready.responds()) {
       return;
     }
     try {
@@ -57,24 +57,22 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
   private static void readStores(String metrics, Health ready, Status status) {
     status.set(
         Component.KAFKA,
-        ready.isUp() ? Health.UP : Health.down("the gateway cannot publish to it"));
+        ready.isUp() ? Health.UP : Health.unknown("the gateway cannot publish to it"));
     String unreachable = "the gateway cannot reach it";
     gauge(metrics, "_reachable{store=\"kafka\"}", unreachable)
         .ifPresent(health -> status.set(Component.KAFKA, health));
     gauge(metrics, "_reachable{store=\"outbox\"}", unreachable)
         .ifPresent(health -> status.set(Component.OUTBOX, health));
-    String claimFailed =
-        "it failed at the last delivery; nothing is lost, because the job drops duplicates";
-    gauge(metrics, "\nhookline_gateway_last_claim_succeeded", claimFailed)
+    gauge(metrics, "\nhookline_gateway_last_claim_succeeded", unreachable + ", but nothing is lost")
         .ifPresent(health -> status.set(Component.REDIS, health));
   }
 
-  /** Converts a gauge of 1 or 0 to up or down. Returns empty if the gauge is absent. */
+  /** Converts a gauge to up or unknown: a timeout also gives 0. Returns empty if it is absent. */
   private static Optional<Health> gauge(String metrics, String name, String problem) {
     if (metrics.contains(name + " 1")) {
       return Optional.of(Health.UP);
     }
-    return metrics.contains(name + " 0") ? Optional.of(Health.down(problem)) : Optional.empty();
+    return metrics.contains(name + " 0") ? Optional.of(Health.unknown(problem)) : Optional.empty();
   }
 
   private static void readSettings(JsonNode settings, Status status) {

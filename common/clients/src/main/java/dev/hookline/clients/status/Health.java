@@ -3,6 +3,9 @@ package dev.hookline.clients.status;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.kafka.KafkaConfig;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
@@ -13,6 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.utils.Utils;
 
 /**
  * The result of a health check.
@@ -26,10 +30,14 @@ public record Health(State state, String problem) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_BODY_CHARACTERS = 1_000;
 
-  /** A component is up, responds but is not ready, or does not respond. */
+  /** The state of a component. */
   public enum State {
     UP,
+    /** It responds with an error. */
     NOT_READY,
+    /** It did not respond in time, so it is slow or down. */
+    UNKNOWN,
+    /** The connection to it fails. */
     DOWN;
 
     /** Returns the name used in text and JSON output, such as {@code not ready}. */
@@ -41,6 +49,20 @@ public record Health(State state, String problem) {
   /** Returns whether the state is {@link State#UP}. */
   public boolean isUp() {
     return state == State.UP;
+  }
+
+  /** Returns whether the component has responded, if only with an error. */
+  boolean responds() {
+    return state == State.UP || state == State.NOT_READY;
+  }
+
+  static Health unknown(String problem) {
+    return new Health(State.UNKNOWN, problem + "; it may be slow or down");
+  }
+
+  /** Returns the health after a failed request. A timeout does not show that a server is down. */
+  static Health ofFailure(IOException failure, String problem) {
+    return failure instanceof InterruptedIOException ? unknown(problem) : down(problem);
   }
 
   static Health down(String problem) {
@@ -61,7 +83,7 @@ public record Health(State state, String problem) {
           ? UP
           : notReady("status " + response.status() + " " + excerpt);
     } catch (IOException e) {
-      return down(rootCause(e));
+      return ofFailure(e, rootCause(e));
     }
   }
 
@@ -74,16 +96,33 @@ public record Health(State state, String problem) {
           ? notReady("no broker is registered yet")
           : UP;
     } catch (TimeoutException e) {
-      return down("no response within " + TIMEOUT.toSeconds() + " s");
+      // Kafka's client also reports a refused connection as a timeout.
+      return Stream.of(kafka.bootstrapServers().split(","))
+              .filter(broker -> !broker.isBlank())
+              .allMatch(Health::refusesConnections)
+          ? down("no broker accepts a connection")
+          : unknown("no response within " + TIMEOUT.toSeconds() + " s");
     } catch (KafkaException | ExecutionException e) {
       return down(rootCause(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return down("interrupted");
+      return unknown("interrupted");
     } finally {
       if (admin != null) {
         admin.close(Duration.ZERO); // otherwise it waits 10 s for the pending request
       }
+    }
+  }
+
+  private static boolean refusesConnections(String broker) {
+    String address = broker.strip();
+    try (Socket socket = new Socket()) {
+      socket.connect(
+          new InetSocketAddress(Utils.getHost(address), Utils.getPort(address)),
+          (int) TIMEOUT.toMillis());
+      return false;
+    } catch (IOException e) {
+      return !(e instanceof InterruptedIOException);
     }
   }
 

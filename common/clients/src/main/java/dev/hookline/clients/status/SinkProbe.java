@@ -37,7 +37,7 @@ record SinkProbe(FlinkClient flink) {
       return;
     }
     Health clickHouse = status.components().get(Component.CLICKHOUSE);
-    if (clickHouse.state() == Health.State.DOWN) {
+    if (!clickHouse.responds()) {
       return; // no block can be written, and the status already says why
     }
     Instant checkpoint =

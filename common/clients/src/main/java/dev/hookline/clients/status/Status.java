@@ -120,6 +120,11 @@ public final class Status {
     return components.containsKey(component) && components.get(component).isUp();
   }
 
+  boolean isUnknown(Component component) {
+    return components.containsKey(component)
+        && components.get(component).state() == Health.State.UNKNOWN;
+  }
+
   /** Returns the components and figures in Prometheus's text format. */
   public String metrics() {
     StringBuilder lines = new StringBuilder();

@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Reads the status of an installation, for {@code hookline status} and for the web page. A
- * component that does not respond is reported as down. Thread-safe.
+ * Reads the status of an installation, for {@code hookline status} and for the web page.
+ * Thread-safe.
  *
  * @param gateway the port for webhooks; if empty, only the admin port is checked
  * @param admin the gateway's admin port
@@ -54,7 +54,8 @@ public record StatusReader(
     Health health = Health.ofHttp(flink, "/overview");
     status.set(Component.FLINK, health);
     if (!health.isUp()) {
-      status.set(Component.JOB, Health.down("Flink at " + flink + " does not respond"));
+      status.set(
+          Component.JOB, new Health(health.state(), "Flink at " + flink + " does not report it"));
       return;
     }
     client.job().value().ifPresent(job -> status.jobState = job.state());

@@ -30,7 +30,7 @@ public record WorkerProbe(URI worker) {
   void readInto(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
     status.set(Component.WORKER, health);
-    if (health.state() == Health.State.DOWN) {
+    if (!health.responds()) {
       return;
     }
     try {

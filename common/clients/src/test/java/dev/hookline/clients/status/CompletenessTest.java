@@ -59,6 +59,15 @@ class CompletenessTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"GATEWAY", "ADMIN", "JOB", "CLICKHOUSE"})
+  void aSlowComponentIsNeitherCalledDownNorHealthy(Component component) {
+    status.components().put(component, Health.unknown("timed out"));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Status unknown");
+    assertThat(status.isHealthy()).isFalse();
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "AUDIT_OK, 0, Audit failed",
     "JOB_BLOCKED, 1, The job is blocked",

@@ -3,6 +3,8 @@ package dev.hookline.clients.status;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,11 +39,20 @@ class HealthTest {
   }
 
   @Test
-  void theTimeoutAlsoCoversTheBody() throws Exception {
+  void aKafkaThatAcceptsConnectionsButDoesNotRespondIsUnknown() throws Exception {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      String brokers = "127.0.0.1:1, 127.0.0.1:" + silent.getLocalPort();
+      assertThat(Health.ofKafka(new KafkaConfig(brokers, KafkaAccess.NONE)).state())
+          .isEqualTo(Health.State.UNKNOWN);
+    }
+  }
+
+  @Test
+  void theTimeoutAlsoCoversTheBodyAndLeavesTheStateUnknown() throws Exception {
     try (ServerSocket server = respondOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf")) {
-      assertThat(
-              Health.ofHttp(URI.create("http://127.0.0.1:" + server.getLocalPort()), "/").problem())
-          .contains("timed out");
+      Health health = Health.ofHttp(URI.create("http://127.0.0.1:" + server.getLocalPort()), "/");
+      assertThat(health.problem()).contains("timed out");
+      assertThat(health.state()).isEqualTo(Health.State.UNKNOWN);
     }
   }
 
