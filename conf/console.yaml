@@ -8,6 +8,8 @@ allowedHosts: ["${HOOKLINE_CONSOLE_NAME:-localhost}"]
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
 # opens only /api/v1; at least 16 characters
 readToken: "${HOOKLINE_READ_TOKEN:-}"
+# opens only /metrics; at least 16 characters
+metricsToken: "${HOOKLINE_METRICS_TOKEN:-}"
 # docs/install/access.md#sign-on
 #signOn: {proxies: [127.0.0.1], peopleGroup: hookline-people}
 # visible: show logins and payloads

@@ -115,6 +115,7 @@ erasure:
 listen: 0.0.0.0:8083
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
 readToken: "${HOOKLINE_READ_TOKEN:-}"
+metricsToken: "${HOOKLINE_METRICS_TOKEN:-}"
 admin: http://{{ .Release.Name }}-admin:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084

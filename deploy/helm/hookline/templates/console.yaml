@@ -26,7 +26,7 @@ spec:
         - name: console
           {{- include "hookline.container" (list $ "console" .Values.console.resources) | nindent 10 }}
           env:
-            {{- include "hookline.env" (list $ "HOOKLINE_CONSOLE_PASSWORD?" "HOOKLINE_READ_TOKEN?" "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD") | indent 12 }}
+            {{- include "hookline.env" (list $ "HOOKLINE_CONSOLE_PASSWORD?" "HOOKLINE_READ_TOKEN?" "HOOKLINE_METRICS_TOKEN?" "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD") | indent 12 }}
           ports:
             - {name: web, containerPort: 8083}
           # /readyz needs no password, and checks no other server.

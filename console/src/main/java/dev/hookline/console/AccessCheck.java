@@ -1,11 +1,13 @@
 package dev.hookline.console;
 
 import dev.hookline.config.HostCheck;
+import dev.hookline.config.Secret;
 import dev.hookline.reports.panel.PeopleVisibility;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -22,6 +24,7 @@ final class AccessCheck {
   private final Optional<ProxySignOn> signOn;
   private final Optional<PasswordCheck> password;
   private final Optional<PasswordCheck> readToken;
+  private final Optional<Secret> metricsToken;
   private final PeopleVisibility people;
 
   AccessCheck(ConsoleConfig config) {
@@ -31,6 +34,13 @@ final class AccessCheck {
         config.password().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
     readToken =
         config.readToken().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
+    // Guesses of this token are not limited, so it must not reveal another secret.
+    metricsToken =
+        config
+            .metricsToken()
+            .filter(
+                token ->
+                    !List.of(config.password(), config.readToken()).contains(Optional.of(token)));
     people = config.people();
   }
 
@@ -44,7 +54,7 @@ final class AccessCheck {
     if (error.isPresent()) {
       throw new ForbiddenResponse(error.get());
     }
-    if (request.path().equals("/readyz")) {
+    if (request.path().equals("/readyz") || isScrape(request)) {
       return PeopleVisibility.HIDDEN;
     }
     InetAddress peer = peer(request);
@@ -65,6 +75,13 @@ final class AccessCheck {
               + " is not in 'signOn.proxies'.");
     }
     return people;
+  }
+
+  /** No lockout applies to the token, because a stranger can share the address of Prometheus. */
+  private boolean isScrape(Context request) {
+    return request.path().equals("/metrics")
+        && metricsToken.isPresent()
+        && PasswordCheck.matches(request.header("Authorization"), metricsToken.get());
   }
 
   /** Returns the connection's remote address. Ignores X-Forwarded-For, which anyone can forge. */

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param allowedHosts further names at which the console answers
  * @param password accepted in Basic authentication with any user name, or as a bearer token
  * @param readToken the bearer token of {@code /api/v1}, which opens nothing else
+ * @param metricsToken the bearer token of {@code /metrics}, which opens nothing else
  * @param signOn the proxy that signs users on
  * @param people whether everyone sees logins and payloads
  * @param clickhouse the server, which is read as the analyst
@@ -33,6 +34,7 @@ public record ConsoleConfig(
     List<String> allowedHosts,
     Optional<Secret> password,
     Optional<Secret> readToken,
+    Optional<Secret> metricsToken,
     Optional<SignOnConfig> signOn,
     @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
@@ -57,6 +59,7 @@ public record ConsoleConfig(
     }
     validateLength("password", password);
     validateLength("readToken", readToken);
+    validateLength("metricsToken", metricsToken);
     if (signOn.isPresent() && people == PeopleVisibility.VISIBLE) {
       throw new SettingException(
           "people", "must be hidden with 'signOn'; set 'signOn.peopleGroup' instead");

@@ -63,7 +63,7 @@ final class PasswordCheck {
         throw new TooManyRequestsResponse(
             "Too many wrong passwords came from your address. Try again in a minute.");
       }
-      if (MessageDigest.isEqual(extractPassword(authorization).getBytes(UTF_8), password.bytes())) {
+      if (matches(authorization, password)) {
         return;
       }
       failures.put(key, failureCount + 1);
@@ -75,6 +75,12 @@ final class PasswordCheck {
         "Give the console's password, with any user name or as a bearer token."
             + " If the console has a read token, /api/v1 needs that token instead."
             + " For the local stack, 'hookline up' prints an address that signs you in.");
+  }
+
+  /** Returns whether the header contains the secret. It counts no failure. */
+  static boolean matches(@Nullable String authorization, Secret secret) {
+    return authorization != null
+        && MessageDigest.isEqual(extractPassword(authorization).getBytes(UTF_8), secret.bytes());
   }
 
   /** Returns the password in the header, or an empty string if the header is malformed. */

@@ -111,6 +111,30 @@ class ConsoleServerIT {
   }
 
   @Test
+  void theMetricsTokenOpensOnlyTheMetricsAndIsNeverLockedOut() throws IOException {
+    start(Map.of("password", "sixteen:letters!", "metricsToken", "token-of-prometheus"));
+    String token = "Authorization: Bearer token-of-prometheus";
+    for (String path : List.of("/", "/api/pipeline", "/api/v1/dora", "/metrics/../app.js")) {
+      assertThat(get(path, LOCAL, token)).as(path).startsWith("401");
+    }
+    for (int i = 0; i < 10; i++) {
+      assertThat(get("/metrics", LOCAL, "Authorization: Bearer guess")).startsWith("4");
+    }
+
+    assertThat(get("/metrics", LOCAL, "Authorization: Bearer sixteen:letters!")).startsWith("429");
+    assertThat(get("/metrics", LOCAL, token)).startsWith("200");
+  }
+
+  @Test
+  void aMetricsTokenThatIsThePasswordDoesNotLiftTheLockout() throws IOException {
+    start(Map.of("password", "sixteen:letters!", "metricsToken", "sixteen:letters!"));
+    for (int i = 0; i < 10; i++) {
+      assertThat(get("/metrics", LOCAL, "Authorization: Bearer guess")).startsWith("401");
+    }
+    assertThat(get("/metrics", LOCAL, "Authorization: Bearer sixteen:letters!")).startsWith("429");
+  }
+
+  @Test
   void theSignInAddressOpensThePageAndLeavesNoPasswordInItsLinks() {
     start(Map.of("password", "sixteen:letters!"));
     try (Browser browser = new Browser()) {

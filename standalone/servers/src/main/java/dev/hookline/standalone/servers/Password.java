@@ -26,6 +26,7 @@ public enum Password {
   ANALYST,
   CONSOLE,
   READ_TOKEN,
+  METRICS_TOKEN,
   REDIS,
   OUTBOX;
 
@@ -95,7 +96,11 @@ public enum Password {
   }
 
   private String variable() {
-    return "HOOKLINE_" + name() + (this == READ_TOKEN ? "" : "_PASSWORD");
+    return "HOOKLINE_" + name() + (isToken() ? "" : "_PASSWORD");
+  }
+
+  private boolean isToken() {
+    return this == READ_TOKEN || this == METRICS_TOKEN;
   }
 
   /** Returns its file, which exists once this release has started the stack. */
@@ -117,7 +122,7 @@ public enum Password {
           variable() + " has a control character, or a space at its start or end: remove it");
     }
     boolean isShort = !configured.isEmpty() && configured.length() < MIN_CONSOLE_LENGTH;
-    if (isShort && (this == CONSOLE || this == READ_TOKEN)) {
+    if (isShort && (this == CONSOLE || isToken())) {
       throw new StandaloneException(
           "%s must have at least %d characters: choose a longer value, or unset it"
               .formatted(variable(), MIN_CONSOLE_LENGTH));

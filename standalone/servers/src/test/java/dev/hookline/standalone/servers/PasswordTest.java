@@ -77,7 +77,8 @@ class PasswordTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"HOOKLINE_CONSOLE_PASSWORD", "HOOKLINE_READ_TOKEN"})
+  @ValueSource(
+      strings = {"HOOKLINE_CONSOLE_PASSWORD", "HOOKLINE_READ_TOKEN", "HOOKLINE_METRICS_TOKEN"})
   void doesNotStoreASecretThatTheConsoleRejects(String variable) {
     List<String> first = start(Map.of());
     assertThatThrownBy(() -> start(Map.of(variable, "x".repeat(15))))
