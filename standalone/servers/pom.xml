@@ -35,7 +35,7 @@
       <!-- The definition of ClickHouse's users. clickhouse-schema cannot be a dependency: its tests use this module. -->
       <resource>
         <directory>../../clickhouse-schema/src/main/resources/migrations</directory>
-        <includes><include>V002__users.sql</include></includes>
+        <includes><include>V*users.sql</include></includes>
         <targetPath>dev/hookline/standalone/servers/clickhouse</targetPath>
       </resource>
     </resources>

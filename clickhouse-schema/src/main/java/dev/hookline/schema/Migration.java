@@ -60,6 +60,11 @@ public record Migration(int version, String name, String sql) {
     return sql.startsWith(NEEDS_USERS);
   }
 
+  /** Returns whether Hookline runs without the file, if the migration's user may not apply it. */
+  public boolean isOptional() {
+    return sql.contains("-- hookline: optional\n");
+  }
+
   /** Splits the file into statements. A semicolon at the end of a line ends a statement. */
   public List<String> statements() {
     return Arrays.stream(sql.split(";[ \t]*(\n|$)"))

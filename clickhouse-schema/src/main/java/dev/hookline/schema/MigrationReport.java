@@ -9,6 +9,7 @@ import java.util.List;
  * @param applied applied by this run
  * @param alreadyApplied applied by an earlier run
  * @param skipped skipped because the server does not support CREATE USER
+ * @param denied the statements of optional migrations that the user may not apply
  * @param appliedViews created or replaced by this run, such as {@code views/v_events.sql}
  * @param droppedViews the names of the views that no longer have a file
  */
@@ -17,5 +18,6 @@ public record MigrationReport(
     List<String> applied,
     List<String> alreadyApplied,
     List<String> skipped,
+    List<String> denied,
     List<String> appliedViews,
     List<String> droppedViews) {}

@@ -67,6 +67,7 @@ public final class Migrator {
     List<String> applied = new ArrayList<>();
     List<String> alreadyApplied = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
+    List<String> denied = new ArrayList<>();
     for (Migration migration : migrations) {
       String file = migration.fileName();
       if (recorded.stream().anyMatch(entry -> entry.version() == migration.version())) {
@@ -74,9 +75,8 @@ public final class Migrator {
       } else if (migration.needsUsers() && !hasUsers(client)) {
         skipped.add(file);
         LOG.info("Skipped {}: this server does not support CREATE USER", file);
-      } else {
-        apply(client, template, migration);
-        if (migration.needsUsers() && !settings.cluster().isEmpty()) {
+      } else if (apply(client, template, migration, denied)) {
+        if (migration.needsUsers() && !migration.isOptional() && !settings.cluster().isEmpty()) {
           requireQuorum(client);
         }
         log.add(migration);
@@ -89,15 +89,28 @@ public final class Migrator {
     List<String> droppedViews = viewMigrator.dropObsolete();
     cluster.afterMigration();
     return new MigrationReport(
-        settings.database(), applied, alreadyApplied, skipped, appliedViews, droppedViews);
+        settings.database(), applied, alreadyApplied, skipped, denied, appliedViews, droppedViews);
   }
 
-  private static void apply(MigrationClient client, SqlTemplate template, Migration migration) {
+  /** Returns false if it has added statements of an optional migration to {@code denied}. */
+  private static boolean apply(
+      MigrationClient client, SqlTemplate template, Migration migration, List<String> denied) {
+    boolean complete = true;
     int number = 0;
     for (String statement : migration.statements()) {
       number++;
-      client.execute(template.fill(statement), migration.fileName() + ", statement " + number);
+      String sql = template.fill(statement);
+      try {
+        client.execute(sql, migration.fileName() + ", statement " + number);
+      } catch (MigrationException e) {
+        if (!migration.isOptional() || !e.getMessage().contains("ACCESS_DENIED")) {
+          throw e;
+        }
+        denied.add(client.forServer(sql));
+        complete = false;
+      }
     }
+    return complete;
   }
 
   private static String sha256(String password) {

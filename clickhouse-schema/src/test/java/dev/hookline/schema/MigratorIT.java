@@ -1,7 +1,9 @@
 package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -39,6 +41,27 @@ class MigratorIT extends MigratorContract {
     Migration third = Migration.of("V003__a.sql", TABLE.sql());
     assertThat(database().migrate(List.of(LOG, users, third)).applied()).contains("V003__a.sql");
     assertThat(database().migrate(List.of(LOG, users, third)).skipped()).hasSize(1);
+  }
+
+  @Test
+  void anOptionalMigrationThatTheUserMayNotApplyIsReportedAndNotRecorded() {
+    String alter = "ALTER USER hookline_job MODIFY SETTINGS use_query_condition_cache = 0 CONST";
+    MigrationSettings restricted =
+        MigrationSettings.of(
+                database().settings().endpoint(),
+                "hookline_migration",
+                STACK.clickHouse().passwordOf(Password.MIGRATION),
+                "p")
+            .withDatabase(database().settings().database());
+    Migration optional = Migration.of("V002__u.sql", "-- hookline: optional\n" + alter);
+    Migration required = Migration.of("V002__u.sql", alter);
+
+    MigrationReport report = new Migrator(restricted, List.of(LOG, optional), List.of()).migrate();
+
+    assertThat(report.denied()).singleElement().asString().endsWith(alter);
+    assertThat(recorded()).hasSize(1);
+    assertThatThrownBy(() -> new Migrator(restricted, List.of(LOG, required), List.of()).migrate())
+        .hasMessageContaining("ACCESS_DENIED");
   }
 
   @Test

@@ -29,6 +29,11 @@ public final class Migrations {
       for (String view : report.droppedViews()) {
         done.add("dropped the view " + view + ", which this release does not have");
       }
+      if (!report.denied().isEmpty()) {
+        done.add(
+            "the migration's user may not run these statements; ask an administrator to run them, or to run 'hookline migrate':");
+        report.denied().forEach(statement -> done.add(statement + ";"));
+      }
     } catch (MigrationException e) {
       throw HooklineException.error(e.getMessage(), e);
     }

@@ -49,10 +49,12 @@ public final class MigrationClient {
    * all its replicas.
    */
   public void execute(String statement, String step) {
+    query(Sql.of(forServer(statement)), Object.class, step);
+  }
+
+  /** Returns a statement as {@link #execute} sends it. */
+  public String forServer(String statement) {
     String cluster = settings.cluster();
-    query(
-        Sql.of(cluster.isEmpty() ? statement : ClusterDdl.rewrite(statement, cluster)),
-        Object.class,
-        step);
+    return cluster.isEmpty() ? statement : ClusterDdl.rewrite(statement, cluster);
   }
 }

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts the migration that creates the users to {@code users.xml}, because the embedded engine
+ * Converts the migrations that define the users to {@code users.xml}, because the embedded engine
  * cannot run CREATE USER. SQL that it cannot convert is an error, so no restriction gets lost.
  */
 final class UsersXml {
@@ -22,10 +22,12 @@ final class UsersXml {
   private static final Pattern CREATE_USER =
       Pattern.compile(
           "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY (\\w+) SETTINGS (.+)");
+  private static final Pattern ALTER_USER =
+      Pattern.compile("ALTER USER (\\w+) MODIFY SETTINGS (.+)");
   private static final Pattern GRANT =
       Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
-      Pattern.compile("(\\w+) (?:CONST|= (\\d+)(?: MIN (\\d+) MAX (\\d+))?)");
+      Pattern.compile("(\\w+)(?: = (\\d+))?(?: MIN (\\d+) MAX (\\d+)|( CONST))?");
 
   private record User(String passwordHash, String settings, List<String> grants) {}
 
@@ -38,7 +40,8 @@ final class UsersXml {
   static String statements(String database, Function<Password, String> passwords) {
     String sql =
         Template.read("clickhouse/migration-user.sql")
-            + Template.read("clickhouse/V002__users.sql");
+            + Template.read("clickhouse/V002__users.sql")
+            + Template.read("clickhouse/V029__settings_of_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(
@@ -48,7 +51,8 @@ final class UsersXml {
   }
 
   /**
-   * Converts CREATE USER, GRANT and REVOKE statements. Each user gets a profile of the same name.
+   * Converts CREATE USER, ALTER USER, GRANT and REVOKE statements. Each user gets a profile of the
+   * same name.
    *
    * @throws IllegalArgumentException for any other statement or clause
    */
@@ -74,9 +78,14 @@ final class UsersXml {
     for (String statement : sql.replaceAll("--.*", "").strip().split("\\s*;\\s*", 0)) {
       String line = statement.replaceAll("\\s+", " ");
       Matcher user = CREATE_USER.matcher(line);
+      Matcher alter = ALTER_USER.matcher(line);
       Matcher grant = GRANT.matcher(line);
       if (user.matches()) {
         users.put(user.group(1), new User(user.group(2), user.group(3), new ArrayList<>()));
+      } else if (alter.matches() && users.containsKey(alter.group(1))) {
+        User old = users.get(alter.group(1));
+        String settings = old.settings() + ", " + alter.group(2);
+        users.put(alter.group(1), new User(old.passwordHash(), settings, old.grants()));
       } else if (grant.matches() && users.containsKey(grant.group(2))) {
         users.get(grant.group(2)).grants().add(element("query", grant.group(1)));
       } else {
@@ -95,9 +104,10 @@ final class UsersXml {
         throw unsupported(text);
       }
       String name = setting.group(1);
-      if (setting.group(2) == null) {
+      if (setting.group(5) != null) {
         constraints.append(element(name, "<const/>"));
-      } else {
+      }
+      if (setting.group(2) != null) {
         values.append(element(name, setting.group(2)));
       }
       if (setting.group(3) != null) {

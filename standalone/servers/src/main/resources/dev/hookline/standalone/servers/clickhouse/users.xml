@@ -1,4 +1,4 @@
-<!-- The users of the embedded ClickHouse, generated at every start from V002__users.sql. -->
+<!-- The users of the embedded ClickHouse, generated at every start from the migrations V*users.sql. -->
 <clickhouse>
   <profiles>
     <default>

@@ -72,7 +72,7 @@ class AccessIT {
   void aStacksServerSyncsThePartsOfAllTables() {
     String sql =
         "SELECT name FROM system.merge_tree_settings WHERE name LIKE '%fsync%' AND value = '1'";
-    assertThat(as(Password.MIGRATION).ok(sql).lines())
+    assertThat(auditor.ok(sql).lines())
         .containsExactlyInAnyOrder(
             "fsync_after_insert", "fsync_part_directory", "min_rows_to_fsync_after_merge");
   }
@@ -163,6 +163,20 @@ class AccessIT {
             .contains(error)
             .doesNotContain("top-secret");
       }
+    }
+  }
+
+  @Test
+  void jobSeesTheAgeOfParts() {
+    assertThat(job.ok("SELECT max(modification_time) > 0 FROM system.parts")).isEqualTo("1");
+  }
+
+  @Test
+  void nobodyCanUseTheQueryConditionCache() {
+    for (Password name :
+        List.of(Password.JOB, Password.WRITER, Password.AUDITOR, Password.ANALYST)) {
+      assertThat(as(name).error("SELECT 1 SETTINGS use_query_condition_cache = 1"))
+          .contains("CONSTRAINT_VIOLATION");
     }
   }
 
