@@ -1,6 +1,7 @@
 package dev.hookline.clients.clickhouse;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.hc.core5.http.ContentType.DEFAULT_BINARY;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.StringEntity;
@@ -200,15 +202,28 @@ public final class ClickHouseClient {
 
   /** Like {@link #list}, for a result of any size. It passes each row as it arrives. */
   public <T> void forEach(Sql sql, Class<T> type, Consumer<T> reader) {
-    // The format also changes toString(tuple(time)), whose hash must be the same in a mutation.
-    String timeFormat = type == String.class ? "simple" : "iso";
-    Map<String, String> settings =
-        Map.of(
-            "date_time_output_format", timeFormat,
-            "output_format_json_quote_64bit_integers", "0",
-            "output_format_json_validate_utf8", "1");
     readJsonRows(
-        post(sql, "JSONEachRow", settings), row -> reader.accept(RowMapper.map(row, type)));
+        post(sql, "JSONEachRow", RowMapper.settings(type)),
+        row -> reader.accept(RowMapper.map(row, type)));
+  }
+
+  /**
+   * Like {@link #forEach}, for a SELECT that reads personal data as {@code (SELECT strings FROM
+   * private)}. A server logs the values of parameters, but not the rows of such an external table.
+   */
+  public <T> void forEachWithPrivate(
+      Sql sql, List<String> strings, Class<T> type, Consumer<T> reader) {
+    Map<String, String> arguments = withParameters(sql, RowMapper.settings(type));
+    arguments.put("query", sql.text());
+    arguments.put("private_structure", "strings Array(String)");
+    arguments.put("private_format", "JSONCompactEachRow");
+    byte[] row = JSON.valueToTree(List.of(strings)).toString().getBytes(UTF_8);
+    HttpEntity table =
+        MultipartEntityBuilder.create()
+            .addBinaryBody("private", row, DEFAULT_BINARY, "private")
+            .build();
+    readJsonRows(
+        post(table, "JSONEachRow", arguments), found -> reader.accept(RowMapper.map(found, type)));
   }
 
   /**
@@ -311,9 +326,13 @@ public final class ClickHouseClient {
   }
 
   private Http.StreamedResponse post(Sql sql, String format, Map<String, String> settings) {
+    return post(new StringEntity(sql.text(), UTF_8), format, withParameters(sql, settings));
+  }
+
+  private static Map<String, String> withParameters(Sql sql, Map<String, String> settings) {
     Map<String, String> arguments = new HashMap<>(settings);
     sql.parameters().forEach((name, value) -> arguments.put("param_" + name, value));
-    return post(new StringEntity(sql.text(), UTF_8), format, arguments);
+    return arguments;
   }
 
   private Http.StreamedResponse post(

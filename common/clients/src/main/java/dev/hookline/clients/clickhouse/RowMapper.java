@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Map;
 
 /** Converts a row in the format JSONEachRow, as {@link ClickHouseClient#list} describes. */
 final class RowMapper {
@@ -61,5 +62,15 @@ final class RowMapper {
           ? Long.parseUnsignedLong(getText())
           : super.getLongValue();
     }
+  }
+
+  /** Returns the query settings with which the server writes rows for {@code type}. */
+  static Map<String, String> settings(Class<?> type) {
+    // The format also changes toString(tuple(time)), whose hash must be the same in a mutation.
+    String timeFormat = type == String.class ? "simple" : "iso";
+    return Map.of(
+        "date_time_output_format", timeFormat,
+        "output_format_json_quote_64bit_integers", "0",
+        "output_format_json_validate_utf8", "1");
   }
 }

@@ -10,6 +10,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,27 @@ class ClickHouseClientIT {
       assertThat(client.list(select.bind("text", text), Bound.class))
           .containsExactly(new Bound(text, texts, -7, time.toEpochMilli()));
     }
+  }
+
+  /** The embedded engine logs only failed statements. A server logs all in the same form. */
+  @Test
+  void privateStringsArriveUnchangedAndStayOutOfTheLog() {
+    List<String> texts = List.of("", "it's \\'", "a\r\n--b\0", "请\"", "zquill");
+    Sql select = Sql.of("SELECT arrayJoin((SELECT strings FROM private))");
+    List<String> returned = new ArrayList<>();
+    client.forEachWithPrivate(select, texts, String.class, returned::add);
+    assertThat(returned).isEqualTo(texts);
+
+    Sql failing =
+        Sql.of("SELECT sleep(9), {bound:String}, (SELECT strings FROM private)")
+            .bind("bound", "corvid");
+    assertThatThrownBy(() -> client.forEachWithPrivate(failing, texts, String.class, row -> {}))
+        .isInstanceOf(ClickHouseException.class);
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(server.log()).content().contains("corvid"));
+    assertThat(server.log()).content().doesNotContain("zquill");
   }
 
   @Test

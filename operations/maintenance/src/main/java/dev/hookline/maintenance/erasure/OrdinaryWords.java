@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. No list
@@ -34,11 +35,12 @@ final class OrdinaryWords {
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
 
   /**
-   * Selects the paths, branches and titles of other people that contain the login. The values are
-   * personal data, so the statement must stay out of the server's query log.
+   * Selects the paths, branches and titles of other people that contain the login. The private
+   * strings are the login, and then all strings of the person.
    */
   private static final String USES_BY_OTHERS =
       """
+      WITH (SELECT strings FROM private) AS names
       SELECT DISTINCT text, is_title FROM (
           SELECT author, arrayJoin(paths) AS text, false AS is_title FROM commits
           UNION ALL SELECT '', workflow, false FROM workflow_runs
@@ -48,9 +50,8 @@ final class OrdinaryWords {
           UNION ALL SELECT '', title, true FROM service_incidents
           UNION ALL SELECT '', title, true FROM service_alerts
           UNION ALL SELECT '', title, true FROM incident_reports)
-      WHERE positionCaseInsensitive(text, {login:String}) > 0
-          AND lowerUTF8(author) NOT IN {person:Array(String)}
-      SETTINGS log_queries = 0""";
+      WHERE positionCaseInsensitive(text, names[1]) > 0
+          AND NOT has(arrayPopFront(names), lowerUTF8(author))""";
 
   private static final int MIN_NAME_CHARS = 3;
 
@@ -93,8 +94,9 @@ final class OrdinaryWords {
     Scrubber everywhere = Scrubber.forPreview(List.of(new Term(login, false, "")));
     boolean titlesMeanThePerson = isDerivedFromName(login);
     List<String> uses = new ArrayList<>();
-    clickHouse.forEach(
-        Sql.of(USES_BY_OTHERS).bind("login", login).bind("person", person),
+    clickHouse.forEachWithPrivate(
+        Sql.of(USES_BY_OTHERS),
+        Stream.concat(Stream.of(login), person.stream()).toList(),
         Use.class,
         use -> {
           String text = Term.lower(use.text());

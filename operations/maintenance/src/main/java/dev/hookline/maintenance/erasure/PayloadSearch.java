@@ -13,13 +13,12 @@ record PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
   /** Matches the strings whose other encodings the server can find. */
   private static final Pattern PLAIN = Pattern.compile("[\\w .@+-]+");
 
-  /** The values are personal data, so the statement must stay out of the server's query log. */
   private static final String PAYLOADS =
       """
       SELECT payload FROM normalized_events
       WHERE _partition_id = {partition:String} AND payload IS NOT NULL
-          AND ({read_all:Bool} OR multiSearchAnyCaseInsensitive(ifNull(payload, ''), {strings:Array(String)}))
-      SETTINGS log_queries = 0, max_block_size = 1024, max_threads = 2""";
+          AND ({read_all:Bool} OR multiSearchAnyCaseInsensitive(ifNull(payload, ''), (SELECT strings FROM private)))
+      SETTINGS max_block_size = 1024, max_threads = 2""";
 
   /** Passes each payload that may contain one of the normalized strings. */
   void read(List<String> strings, Consumer<String> reader) {
@@ -30,11 +29,9 @@ record PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
     for (PartitionHead month :
         PartitionHead.all(clickHouse).getOrDefault("normalized_events", List.of())) {
       progress.accept("reading the payloads of " + month.id());
-      clickHouse.forEach(
-          Sql.of(PAYLOADS)
-              .bind("partition", month.id())
-              .bind("read_all", readAll)
-              .bind("strings", needles),
+      clickHouse.forEachWithPrivate(
+          Sql.of(PAYLOADS).bind("partition", month.id()).bind("read_all", readAll),
+          needles,
           String.class,
           reader);
     }
