@@ -17,8 +17,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -83,6 +87,20 @@ class ComposeFileTest {
         .filteredOn(service -> service.get("restart").equals("unless-stopped"))
         .isNotEmpty()
         .allSatisfy(service -> assertThat(service).containsKey("healthcheck"));
+  }
+
+  @Test
+  void clickHouseLogsOnlyWarningsAndKeepsOneLogTableForDays() throws Exception {
+    String file = "deploy/docker/clickhouse-logs.xml";
+    assertThat(COMPOSE).contains("./" + file + ":/etc/clickhouse-server/config.d/");
+    Document config =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(ROOT.resolve(file).toFile());
+    XPath path = XPathFactory.newInstance().newXPath();
+    assertThat(path.evaluate("/clickhouse/logger/level", config)).isEqualTo("warning");
+    assertThat(path.evaluate("/clickhouse/text_log/@remove", config)).isEqualTo("1");
+    assertThat(path.evaluate("/clickhouse/query_log/ttl", config)).contains("3 DAY");
   }
 
   @Test
