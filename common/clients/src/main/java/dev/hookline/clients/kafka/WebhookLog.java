@@ -21,6 +21,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -29,8 +31,11 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +139,18 @@ public final class WebhookLog implements AutoCloseable {
     return times;
   }
 
+  /** Returns whether each partition has several replicas, or the broker syncs each record. */
+  public boolean survivesPowerCut() {
+    if (request(() -> consumer.partitionsFor(TOPIC)).stream()
+        .allMatch(partition -> partition.replicas().length > 1)) {
+      return true;
+    }
+    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
+    Config settings = await(admin().describeConfigs(List.of(topic)).all()).get(topic);
+    ConfigEntry flush = settings.get(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG);
+    return flush != null && "1".equals(flush.value());
+  }
+
   /** Measures how far the job is behind. */
   public Lag lag() {
     Map<Integer, Long> committed = committed();
@@ -225,18 +242,23 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   private String topicId() {
+    return await(admin().describeTopics(List.of(TOPIC)).allTopicNames())
+        .get(TOPIC)
+        .topicId()
+        .toString();
+  }
+
+  private Admin admin() {
     if (admin == null) {
       admin = request(() -> Admin.create(adminSettings));
     }
+    return admin;
+  }
+
+  private <T> T await(KafkaFuture<T> response) {
     try {
       // The client's default.api.timeout.ms bounds the wait.
-      return admin
-          .describeTopics(List.of(TOPIC))
-          .allTopicNames()
-          .get()
-          .get(TOPIC)
-          .topicId()
-          .toString();
+      return response.get();
     } catch (ExecutionException e) {
       throw noResponse(e);
     } catch (InterruptedException e) {

@@ -43,6 +43,10 @@ public record StatusReader(
     new ClickHouseProbe(clickHouse).readInto(status);
     new GatewayProbe(gateway, admin).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
+    // Like the topic, the tables are checked only for the command: the web page reads too often.
+    if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {
+      SyncProbe.checkTables(clickHouse).ifPresent(status.warnings::add);
+    }
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
     if (status.isUp(Component.FLINK)) {
       new SinkProbe(client).readInto(status);
@@ -86,6 +90,7 @@ public record StatusReader(
       WebhookLog.Lag lag = log.lag();
       status.set(Figure.LAG_RECORDS, lag.records());
       status.set(Figure.LAG_SECONDS, lag.age());
+      SyncProbe.checkTopic(log).ifPresent(status.warnings::add);
     } catch (HooklineException e) {
       status.warnings.add("the lag is unknown: " + e.getMessage());
     }

@@ -151,6 +151,17 @@ class WebhookLogIT {
         .isEqualTo("" + (Topics.MAX_RECORD_BYTES + 1));
   }
 
+  @Test
+  @Order(4)
+  void aTopicWithOneReplicaSurvivesAPowerCutOnlyIfItIsFlushed() throws Exception {
+    try (WebhookLog log = new WebhookLog(new KafkaConfig(kafka, KafkaAccess.NONE))) {
+      set("flush.messages", "2");
+      assertThat(log.survivesPowerCut()).isFalse();
+      set("flush.messages", "1");
+      assertThat(log.survivesPowerCut()).isTrue();
+    }
+  }
+
   /** A broker applies new settings shortly after it acknowledges them. */
   private void set(String setting, String value) throws Exception {
     admin
