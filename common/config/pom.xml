@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <!-- Only for dev.hookline.server. Optional, so that the job's jar does not get it. -->
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

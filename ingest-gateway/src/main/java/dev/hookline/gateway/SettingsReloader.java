@@ -3,10 +3,12 @@ package dev.hookline.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.config.Periodic;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.OrganisationRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -15,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +65,7 @@ final class SettingsReloader implements AutoCloseable {
 
   /** Checks the settings every second from now on. */
   void start() {
-    var unused = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+    Periodic.schedule(timer, Duration.ofSeconds(1), this::check);
   }
 
   /**
@@ -86,7 +87,7 @@ final class SettingsReloader implements AutoCloseable {
     } catch (SettingException e) {
       return new LoadResult(null, e.getMessage());
     } catch (RuntimeException e) {
-      // An exception would end the schedule. Its message may quote a secret.
+      // The message may quote a secret.
       return new LoadResult(
           null,
           "loading the gateway's settings file failed with "

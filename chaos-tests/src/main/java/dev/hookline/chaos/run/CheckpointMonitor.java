@@ -2,6 +2,7 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
+import dev.hookline.config.Periodic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -9,21 +10,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Records all completed checkpoints, across restarts of the job and of the JobManager. */
 final class CheckpointMonitor implements AutoCloseable {
 
   /** Shorter than the checkpoint interval, so that the monitor misses no checkpoint. */
-  private static final long POLL_MILLIS = 250;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
   private final ConcurrentSkipListSet<CompletedCheckpoint> seen =
       new ConcurrentSkipListSet<>(Comparator.comparing(CompletedCheckpoint::triggeredAt));
 
   CheckpointMonitor(FlinkClient flink) {
-    Runnable poll = () -> flink.latestCheckpoint().value().ifPresent(seen::add);
-    var unused = poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+    Periodic.schedule(
+        poller, POLL_INTERVAL, () -> flink.latestCheckpoint().value().ifPresent(seen::add));
   }
 
   /** Returns the time until the first checkpoint that was triggered after {@code start} ended. */

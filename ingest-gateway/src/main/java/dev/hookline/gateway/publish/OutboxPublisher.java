@@ -85,11 +85,14 @@ public final class OutboxPublisher implements EventPublisher {
       insert(batch.stream().map(queued -> Message.of(queued.record())).toList());
       reachable = true;
       batch.forEach(queued -> queued.outcome().complete(new PublishOutcome.InOutbox()));
-    } catch (OutboxException e) {
+    } catch (RuntimeException e) { // any exception would end the only writer
       LOG.warn("failed to insert into the outbox: {}", e.getMessage());
       reachable = false;
       batch.forEach(
-          queued -> queued.outcome().complete(new PublishOutcome.Unknown(e.getMessage())));
+          queued ->
+              queued
+                  .outcome()
+                  .complete(new PublishOutcome.Unknown(String.valueOf(e.getMessage()))));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.gateway.publish;
 
+import dev.hookline.config.Periodic;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.GatewayConfig;
 import java.time.Duration;
@@ -51,9 +52,7 @@ public final class TopicMonitor implements AutoCloseable {
   public TopicMonitor(GatewayConfig.Kafka kafka) {
     this.bootstrapServers = kafka.bootstrapServers();
     this.admin = Admin.create(settings(kafka));
-    var unused =
-        scheduler.scheduleWithFixedDelay(
-            this::check, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    Periodic.schedule(scheduler, INTERVAL, this::check);
   }
 
   static Map<String, Object> settings(GatewayConfig.Kafka kafka) {

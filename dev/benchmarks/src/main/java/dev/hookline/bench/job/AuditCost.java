@@ -5,12 +5,12 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.bench.Report;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.Periodic;
 import dev.hookline.factstore.FactStore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Measures an audit. It also proves that the measured job was exact. */
 final class AuditCost {
@@ -24,7 +24,7 @@ final class AuditCost {
     facts.updateLarge();
     ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor();
     try {
-      var unused = worker.scheduleWithFixedDelay(facts::update, 0, 1, TimeUnit.SECONDS);
+      Periodic.schedule(worker, Duration.ofSeconds(1), facts::update);
       audit(installation, report);
     } finally {
       worker.shutdownNow();

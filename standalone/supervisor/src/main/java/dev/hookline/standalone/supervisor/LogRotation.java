@@ -1,14 +1,15 @@
 package dev.hookline.standalone.supervisor;
 
+import dev.hookline.config.Periodic;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,21 +25,15 @@ final class LogRotation implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LogRotation.class);
   private static final int COPIES = 3;
-  private static final long INTERVAL_SECONDS = 10;
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
   /** Checks the directory periodically, until {@link #close}. */
   LogRotation(Path directory) {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            () -> rotateLargeFiles(directory),
-            INTERVAL_SECONDS,
-            INTERVAL_SECONDS,
-            TimeUnit.SECONDS);
+    Periodic.schedule(thread, INTERVAL, () -> rotateLargeFiles(directory));
   }
 
-  /** Never throws, because that would end the periodic check. */
   static void rotateLargeFiles(Path directory) {
     try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.{log,out}")) {
       for (Path log : logs) {
@@ -48,7 +43,7 @@ final class LogRotation implements AutoCloseable {
       }
     } catch (NoSuchFileException e) {
       // No process has started yet, or a process is rotating its own log.
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       LOG.warn("cannot rotate the logs in {}: {}", directory, e.toString());
     }
   }

@@ -1,5 +1,6 @@
 package dev.hookline.standalone.supervisor;
 
+import dev.hookline.config.Periodic;
 import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.util.List;
@@ -51,10 +52,7 @@ final class Watchdog implements AutoCloseable {
               return thread;
             });
     for (ManagedService service : services) {
-      Restarter restarter = new Restarter(service);
-      var unused =
-          threads.scheduleWithFixedDelay(
-              restarter::check, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+      Periodic.schedule(threads, CHECK_INTERVAL, new Restarter(service)::check);
     }
   }
 
@@ -98,16 +96,11 @@ final class Watchdog implements AutoCloseable {
       this.service = service;
     }
 
-    /** Restarts the process if it is dead. Never throws: that would end the periodic check. */
     void check() {
-      try {
-        if (reportFailed) {
-          report();
-        }
-        restartIfDead();
-      } catch (RuntimeException e) {
-        LOG.error("the check of {} failed, and is repeated", service.name(), e);
+      if (reportFailed) {
+        report();
       }
+      restartIfDead();
     }
 
     private void report() {
@@ -165,7 +158,8 @@ final class Watchdog implements AutoCloseable {
           service.kill();
         }
         if (stopped.add(service.name())) {
-          LOG.warn("{} is stopped for 'hookline recover'", service.name());
+          LOG.warn(
+              "{} stays stopped, for 'hookline recover' or while the disk is full", service.name());
           report();
         }
       } catch (RuntimeException e) {
