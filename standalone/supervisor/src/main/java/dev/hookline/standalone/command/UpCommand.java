@@ -3,7 +3,6 @@ package dev.hookline.standalone.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
@@ -94,7 +93,7 @@ public final class UpCommand implements Callable<Integer> {
                   () ->
                       HooklineException.error("the stack has just ended: run 'hookline up' again"));
       StackState state = DetachedSupervisor.await(home, supervisor, terminal);
-      requireProcesses(state, home);
+      requireAnswers(state, loadInstallation(), home);
       return report(terminal, state);
     }
     context = context.withDefault("HOOKLINE_BACKUP_INTERVAL", "1d");
@@ -124,20 +123,17 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** Also asks the operating system, because a supervisor cannot write its state to a full disk. */
-  private static void requireProcesses(StackState state, Home home) {
-    List<String> missing =
-        state.processes().stream()
-            .filter(
-                process ->
-                    !process.state().equals("up") || ProcessHandle.of(process.pid()).isEmpty())
-            .map(LocalProcess::name)
-            .toList();
-    if (!missing.isEmpty()) {
+  private static void requireAnswers(StackState state, Installation installation, Home home) {
+    List<String> problems = ProcessCheck.problems(state, installation);
+    if (!problems.isEmpty()) {
       throw HooklineException.checkFailed(
-          "these processes are not up: %s. The supervisor restarts them, except during 'hookline recover'. Check the free space in %s, and read %s"
-              .formatted(String.join(", ", missing), home.directory(), home.supervisorLog()));
+          "these processes are not up: %s. The supervisor restarts dead processes, except during 'hookline recover' and on a full disk. Check the free space in %s, and read %s"
+              .formatted(String.join(", ", problems), home.directory(), home.supervisorLog()));
     }
+  }
+
+  private Installation loadInstallation() {
+    return Installation.load(new Home(context.home()).installationFile(), context.environment());
   }
 
   private void requireSameConfig(StackState running) {
@@ -156,8 +152,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private int report(Terminal terminal, StackState state) {
-    Installation installation =
-        Installation.load(new Home(context.home()).installationFile(), context.environment());
+    Installation installation = loadInstallation();
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     String problem = remainingProblem(state, installation);

@@ -3,6 +3,7 @@ package dev.hookline.standalone.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installations;
@@ -15,33 +16,56 @@ import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code up} while a stack is running. This process acts as its supervisor. */
 class UpCommandTest {
 
   @TempDir private Path home;
+  private HttpServer console;
 
   @BeforeEach
   void aStackIsUp() throws Exception {
     Path database = EmbeddedClickHouse.databaseFile(new DataDirectory(home));
     Files.createDirectories(database.getParent());
     Files.createFile(database);
-    Files.copy(Installations.FILE, home.resolve("installation.yaml"));
+    console = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    console.createContext(
+        "/readyz",
+        exchange -> {
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+        });
+    console.start();
+    Files.writeString(
+        home.resolve("installation.yaml"),
+        Files.readString(Installations.FILE)
+            .replace("8083", Integer.toString(console.getAddress().getPort()))
+            .replaceAll(":(8081|8082|8123)}", ":1}"));
     writeState("");
   }
 
-  private void writeState(String message) throws Exception {
-    writeState(message, ProcessHandle.current().pid());
+  @AfterEach
+  void stopConsole() {
+    console.stop(0);
   }
 
-  private void writeState(String message, long clickHousePid) throws Exception {
+  private void writeState(String message) throws Exception {
+    writeState(message, "console", ProcessHandle.current().pid());
+  }
+
+  private void writeState(String message, String process, long pid) throws Exception {
     StackState state =
         new StackState(
             Phase.READY,
@@ -49,7 +73,7 @@ class UpCommandTest {
             ProcessRef.self(),
             "/opt/former",
             home.resolve("gateway.yaml").toString(),
-            List.of(new LocalProcess("clickhouse", "up", clickHousePid)));
+            List.of(new LocalProcess(process, "up", pid)));
     Files.write(home.resolve("state.json"), new ObjectMapper().writeValueAsBytes(state));
   }
 
@@ -107,15 +131,26 @@ class UpCommandTest {
   void aDeadProcessIsNotUpEvenIfTheStateFileSaysSo() throws Exception {
     Process dead = new ProcessBuilder("true").start();
     dead.waitFor();
-    writeState("", dead.pid());
+    writeState("", "console", dead.pid());
     CommandRun run = CommandRun.of(home, "up");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
-    assertThat(run.err()).contains("not up: clickhouse", "free space");
+    assertThat(run.err()).contains("not up: console (dead)", "free space");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gateway", "clickhouse", "flink-jobmanager", "flink-tm-1", "console"})
+  void aProcessThatDoesNotAnswerIsNotUp(String process) throws Exception {
+    console.stop(0);
+    writeState("", process, ProcessHandle.current().pid());
+    CommandRun run = CommandRun.of(home, "up");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("not up: " + process + " (");
   }
 
   @Test
   void aStackThatHasLostItsDataIsNotUp() throws Exception {
+    writeState("", "clickhouse", ProcessHandle.current().pid());
     FileTree.delete(home.resolve("clickhouse"));
     CommandRun run = CommandRun.of(home, "up");
     assertThat(run.exitCode()).isEqualTo(1);

@@ -1,0 +1,67 @@
+package dev.hookline.standalone.command;
+
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Health;
+import dev.hookline.clients.status.Status;
+import dev.hookline.clients.status.StatusReader;
+import dev.hookline.standalone.supervisor.StackState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Asks each process of a running stack whether it works. The state file cannot tell: a process may
+ * hang, and a supervisor cannot write to a full disk.
+ */
+record ProcessCheck(Installation installation, Status status) {
+
+  /** Returns each process that is dead, does not answer or is not ready, with the reason. */
+  static List<String> problems(StackState state, Installation installation) {
+    // The gateway reports on Kafka, Redis and PostgreSQL.
+    StatusReader reader =
+        new StatusReader(
+            Optional.empty(),
+            installation.admin(),
+            Optional.empty(),
+            installation.flink(),
+            installation.auditor().withTimeout(Duration.ofSeconds(10)),
+            Optional.empty());
+    ProcessCheck check = new ProcessCheck(installation, reader.read());
+    return state.processes().stream()
+        .flatMap(
+            process ->
+                check.problem(process).map(why -> process.name() + " (" + why + ")").stream())
+        .toList();
+  }
+
+  private Optional<String> problem(LocalProcess process) {
+    if (!process.state().equals("up")) {
+      return Optional.of(process.state());
+    }
+    if (ProcessHandle.of(process.pid()).isEmpty()) {
+      return Optional.of("dead");
+    }
+    return health(process.name()).filter(health -> !health.isUp()).map(Health::problem);
+  }
+
+  /** Returns empty if the health is unknown, because the gateway does not report it. */
+  private Optional<Health> health(String process) {
+    return switch (process.replaceFirst("-\\d+$", "")) {
+      case "console" -> installation.console().map(url -> Health.ofHttp(url, "/readyz"));
+      // Not /readyz, which also fails if a task has an expired token.
+      case "worker" -> installation.worker().map(url -> Health.ofHttp(url, "/livez"));
+      case "gateway" -> health(Component.ADMIN);
+      case "postgres" -> health(Component.OUTBOX);
+      case "flink-jobmanager" -> health(Component.FLINK);
+      case "flink-tm" -> health(Component.JOB);
+      default -> health(Component.valueOf(process.toUpperCase(Locale.ROOT)));
+    };
+  }
+
+  private Optional<Health> health(Component component) {
+    return Optional.ofNullable(status.components().get(component));
+  }
+}
