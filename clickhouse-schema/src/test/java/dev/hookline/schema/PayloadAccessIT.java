@@ -28,7 +28,7 @@ class PayloadAccessIT {
   @BeforeAll
   static void start() {
     DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ true);
     new Migrator(
             MigrationSettings.of(
                 URI.create(server.httpUrl()),

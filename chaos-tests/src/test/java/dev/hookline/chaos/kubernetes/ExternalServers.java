@@ -65,7 +65,8 @@ final class ExternalServers implements AutoCloseable {
     String outbox = Password.OUTBOX.read(directory);
     values.put(
         "outbox", url(open(PostgresServer.start(directory, 0, outbox, System.err::println))));
-    EmbeddedClickHouse server = open(EmbeddedClickHouse.start(directory, 0, backups));
+    EmbeddedClickHouse server =
+        open(EmbeddedClickHouse.start(directory, 0, backups, /* sync= */ true));
     clickHouse = URI.create(server.httpUrl());
     values.put("clickhouse", url(server));
   }

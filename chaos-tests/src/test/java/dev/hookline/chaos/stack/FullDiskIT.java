@@ -117,6 +117,29 @@ class FullDiskIT {
     assertThat(count("(SELECT DISTINCT ingest_block FROM normalized_events)")).isEqualTo(BLOCKS);
   }
 
+  /** The supervisor relies on this when it stops ClickHouse on a full disk. */
+  @Test
+  void aRestartUndoesAMergeThatRanOutOfSpace() {
+    writer.execute(Sql.of("CREATE TABLE merged (x UInt64, y UInt8) ENGINE = MergeTree ORDER BY x"));
+    writer.execute(Sql.of("INSERT INTO merged SELECT number, 1 FROM numbers(1000)"));
+    // Unlike a merge, a mutation can be made to last. Both replace a part in the same way.
+    writer.execute(
+        Sql.of(
+            "ALTER TABLE merged UPDATE y = 1 + sleepEachRow(0.0029) WHERE 1 SETTINGS mutations_sync = 0"));
+    String mutated = "system.parts WHERE table = 'merged' AND data_version > 1";
+    await("the mutation to start")
+        .atMost(TIMEOUT)
+        .until(() -> count("system.merges") + count(mutated) > 0);
+    disk.fill();
+    await("the mutation to end").atMost(TIMEOUT).until(() -> count(mutated) > 0);
+
+    server.kill();
+    disk.empty();
+    server.restart();
+
+    assertThat(count("merged WHERE y = 1")).isEqualTo(1000);
+  }
+
   @Test
   void aQueryReturnsAllItsRowsOrFails() throws Exception {
     writer.execute(

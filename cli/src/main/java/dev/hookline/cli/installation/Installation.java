@@ -40,6 +40,7 @@ import java.util.Optional;
  * @param admin where the gateway responds to {@code /readyz}
  * @param outbox the database of the outbox, if there is one
  * @param kafka the cluster
+ * @param sync whether the migrations make a topic with one replica sync each record
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
  * @param backup where ClickHouse keeps its backups
@@ -56,6 +57,7 @@ public record Installation(
     @Setting(example = "http://127.0.0.1:8081") URI admin,
     OutboxConfig outbox,
     KafkaConfig kafka,
+    @Setting("true") boolean sync,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
     BackupConfig backup,

@@ -37,7 +37,7 @@ public final class Migrations {
     } catch (MigrationException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
-    done.addAll(TopicSetup.apply(installation.kafka()));
+    done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
     return done;
   }
 }

@@ -1,16 +1,22 @@
 package dev.hookline.bench;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -74,12 +80,25 @@ public abstract class Benchmark implements Callable<Integer> {
   }
 
   /** Starts the whole product, as {@code hookline up} does. */
-  protected static Supervisor startStack(DataDirectory directory) {
+  protected static Supervisor startStack(DataDirectory directory, boolean sync) {
     CliContext context =
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
+            .with(StackSettings.SYNC, Boolean.toString(sync))
             .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
     return Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false))
         .requireJob();
+  }
+
+  /** Reports how long the disk takes to append 4 kB to a file and to sync it. */
+  protected final void reportDiskSync(DataDirectory directory) throws IOException {
+    Path file = directory.root().resolve("synced");
+    List<Double> millis = new ArrayList<>();
+    for (int i = 0; i < 200; i++) {
+      long start = System.nanoTime();
+      DurableFile.sync(Files.write(file, new byte[4096], CREATE, APPEND));
+      millis.add(1000 * secondsSince(start));
+    }
+    report.add("one sync of the disk, median, ms", percentile(millis, 50));
   }
 
   /** Returns the seconds since a {@link System#nanoTime}. */

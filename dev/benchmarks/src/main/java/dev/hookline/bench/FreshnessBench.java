@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.supervisor.Supervisor;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -42,18 +43,24 @@ public final class FreshnessBench extends Benchmark {
   private ClickHouseClient analyst;
 
   @Override
-  protected void measure(DataDirectory directory) throws InterruptedException {
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 1);
-    try (Supervisor stack = startStack(directory)) {
+    reportDiskSync(directory);
+    List<Double> seconds = measure(directory, /* sync= */ true);
+    report.atMost("median, s", percentile(seconds, 50), 1);
+    report.add("90th percentile, s", percentile(seconds, 90));
+    report.atMost("maximum, s", Collections.max(seconds), 2);
+    report.add("median without syncing, s", percentile(measure(directory, /* sync= */ false), 50));
+  }
+
+  private List<Double> measure(DataDirectory directory, boolean sync) throws InterruptedException {
+    try (Supervisor stack = startStack(directory, sync)) {
       sender = new WebhookSender(stack.installation());
       analyst = stack.installation().analyst();
       progress("sending one event to warm up");
       sendAndAwait(1);
       progress("sending " + events + " events");
-      List<Double> seconds = sendAndAwait(events);
-      report.atMost("median, s", percentile(seconds, 50), 1);
-      report.add("90th percentile, s", percentile(seconds, 90));
-      report.atMost("maximum, s", Collections.max(seconds), 2);
+      return sendAndAwait(events);
     }
   }
 

@@ -42,15 +42,17 @@ public final class TopicSetup {
 
   private final String bootstrapServers;
   private final Admin admin;
+  private final boolean sync;
 
-  private TopicSetup(String bootstrapServers, Admin admin) {
+  private TopicSetup(String bootstrapServers, Admin admin, boolean sync) {
     this.bootstrapServers = bootstrapServers;
     this.admin = admin;
+    this.sync = sync;
   }
 
   /**
-   * Like {@link #apply(KafkaConfig)}, for a running cluster without authentication. Each request
-   * may take 60 s.
+   * Like {@link #apply(KafkaConfig, boolean)}, with syncing, for a running cluster without
+   * authentication. Each request may take 60 s.
    */
   public static List<String> apply(String bootstrapServers) {
     int timeoutMillis = Math.toIntExact(TIMEOUT.toMillis());
@@ -59,22 +61,25 @@ public final class TopicSetup {
         Map.of(
             CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
             CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, timeoutMillis,
-            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMillis));
+            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMillis),
+        /* sync= */ true);
   }
 
   /**
    * Creates and corrects the topics.
    *
+   * @param sync whether a topic with one replica syncs each record before it is acknowledged
    * @return what was done, one line each; empty if nothing changed
    * @throws HooklineException when Kafka does not respond or rejects a request
    */
-  public static List<String> apply(KafkaConfig kafka) {
-    return apply(kafka.bootstrapServers(), kafka.clientSettings());
+  public static List<String> apply(KafkaConfig kafka, boolean sync) {
+    return apply(kafka.bootstrapServers(), kafka.clientSettings(), sync);
   }
 
-  private static List<String> apply(String bootstrapServers, Map<String, Object> clientSettings) {
+  private static List<String> apply(
+      String bootstrapServers, Map<String, Object> clientSettings, boolean sync) {
     try (Admin admin = Admin.create(clientSettings)) {
-      TopicSetup setup = new TopicSetup(bootstrapServers, admin);
+      TopicSetup setup = new TopicSetup(bootstrapServers, admin, sync);
       Set<String> existing = setup.await(admin.listTopics().names());
       List<String> report = new ArrayList<>();
       for (Map.Entry<String, Integer> topic : TOPICS.entrySet()) {
@@ -100,7 +105,7 @@ public final class TopicSetup {
     for (int replicas = REPLICAS; ; replicas--) {
       NewTopic newTopic =
           new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas)
-              .configs(settings(replicas, maxRecordBytes));
+              .configs(settings(replicas, maxRecordBytes, sync));
       try {
         await(admin.createTopics(List.of(newTopic)).all());
         return Optional.of(
@@ -124,7 +129,7 @@ public final class TopicSetup {
    * enough: if both had to, the gateway would return 503 to everything whenever either broker
    * restarts. With one replica, the broker syncs each record to its disk before it acknowledges it.
    */
-  static Map<String, String> settings(int replicas, int maxRecordBytes) {
+  static Map<String, String> settings(int replicas, int maxRecordBytes, boolean sync) {
     Map<String, String> settings =
         new TreeMap<>(
             Map.of(
@@ -134,7 +139,8 @@ public final class TopicSetup {
                 TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
                 TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, replicas >= REPLICAS ? "2" : "1"));
     if (replicas == 1) {
-      settings.put(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, "1");
+      settings.put(
+          TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, Long.toString(sync ? 1 : Long.MAX_VALUE));
     }
     return settings;
   }
@@ -187,7 +193,7 @@ public final class TopicSetup {
             .size();
     List<AlterConfigOp> changes = new ArrayList<>();
     List<String> report = new ArrayList<>();
-    corrections(actual, settings(replicas, maxRecordBytes))
+    corrections(actual, settings(replicas, maxRecordBytes, sync))
         .forEach(
             (name, value) -> {
               changes.add(

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TopicSetupTest {
 
   private static Map<String, String> corrections(int replicas, String setting, String value) {
-    Map<String, String> bounds = TopicSetup.settings(replicas, Topics.MAX_RECORD_BYTES);
+    Map<String, String> bounds =
+        TopicSetup.settings(replicas, Topics.MAX_RECORD_BYTES, /* sync= */ true);
     Map<String, String> actual = new TreeMap<>(bounds);
     actual.put(setting, value);
     return TopicSetup.corrections(actual, bounds);
@@ -52,8 +53,17 @@ class TopicSetupTest {
   }
 
   @Test
+  void syncingCanBeTurnedOffAgain() {
+    Map<String, String> on = TopicSetup.settings(1, Topics.MAX_RECORD_BYTES, /* sync= */ true);
+    Map<String, String> off = TopicSetup.settings(1, Topics.MAX_RECORD_BYTES, /* sync= */ false);
+    assertThat(TopicSetup.corrections(on, off))
+        .isEqualTo(Map.of("flush.messages", Long.toString(Long.MAX_VALUE)));
+  }
+
+  @Test
   void aNewTopicNeedsNoCorrection() {
-    Map<String, String> settings = TopicSetup.settings(1, Topics.MAX_DLQ_RECORD_BYTES);
+    Map<String, String> settings =
+        TopicSetup.settings(1, Topics.MAX_DLQ_RECORD_BYTES, /* sync= */ true);
     assertThat(TopicSetup.corrections(settings, settings)).isEmpty();
   }
 }

@@ -89,7 +89,7 @@ public final class AnalyticsBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 10_000);
     requireAtLeast("--monorepo", monorepoSize, 2);
-    try (Supervisor stack = startStack(directory)) {
+    try (Supervisor stack = startStack(directory, /* sync= */ true)) {
       Installation installation = stack.installation();
       writer = installation.requireWriter();
       analyst = installation.analyst();

@@ -8,7 +8,9 @@ import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.bench.gateway.Load.Result;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
@@ -62,6 +64,7 @@ public final class GatewayBench extends Benchmark {
     requireAtLeast("--seconds", seconds, 1);
     requireAtLeast("--warmup", warmUpSeconds, 1);
     requireWrk();
+    reportDiskSync(directory);
     barePort = LoopbackPort.free();
     try (ServerGroup servers =
             ServerGroup.builder(directory.root(), DIST)
@@ -131,6 +134,20 @@ public final class GatewayBench extends Benchmark {
     double kafkaP99 = toKafka.run(halfLoad.perSecond(), seconds).p99Millis();
     report.add(size + "(b) p99 at that rate, ms", kafkaP99);
     report.atMost(size + "(c) p99 at that rate, ms", halfLoad.p99Millis(), 3 * kafkaP99 + 2);
+
+    progress(size + "(d) gateway without syncing");
+    double unsyncedRate = rateWithoutSyncing(toGateway);
+    report.add(size + "(d) gateway without syncing, requests/s", unsyncedRate);
+    report.atLeast(size + "c / d", fullLoad.perSecond() / unsyncedRate, 0.5);
+  }
+
+  private double rateWithoutSyncing(Load load) throws IOException, InterruptedException {
+    KafkaConfig kafka = new KafkaConfig(stack.kafka().bootstrapServers(), KafkaAccess.NONE);
+    TopicSetup.apply(kafka, /* sync= */ false);
+    warmUp(load, seconds);
+    double rate = load.run(UNLIMITED, seconds).perSecond();
+    TopicSetup.apply(kafka, /* sync= */ true);
+    return rate;
   }
 
   /**

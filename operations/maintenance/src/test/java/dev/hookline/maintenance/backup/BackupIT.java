@@ -44,7 +44,7 @@ class BackupIT {
   @BeforeAll
   static void start() {
     DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ true);
     URI url = URI.create(server.httpUrl());
     new Migrator(
             MigrationSettings.of(

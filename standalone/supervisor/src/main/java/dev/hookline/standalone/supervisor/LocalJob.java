@@ -95,7 +95,7 @@ public record LocalJob(Home home) implements JobControl {
             .allMatch(process -> !isFlink(process.name()) || process.state().equals(STOPPED));
   }
 
-  private static boolean isFlink(String process) {
+  static boolean isFlink(String process) {
     return process.startsWith("flink-");
   }
 

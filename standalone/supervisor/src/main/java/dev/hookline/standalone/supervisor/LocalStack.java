@@ -73,7 +73,7 @@ final class LocalStack implements AutoCloseable {
       builder.port(type, settings.port(type.label()));
     }
     builder.broker(kafka -> kafka.password(settings.credentials().kafkaPassword()));
-    servers = builder.backups(settings.backups()).start();
+    servers = builder.backups(settings.backups()).sync(settings.sync()).start();
   }
 
   private void migrate(Installation installation) {

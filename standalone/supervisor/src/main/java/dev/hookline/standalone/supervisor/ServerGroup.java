@@ -182,7 +182,8 @@ public final class ServerGroup implements AutoCloseable {
           PostgresServer.start(
               options.directory, options.port(type), password(Password.OUTBOX), options.progress);
       case CLICKHOUSE ->
-          EmbeddedClickHouse.start(options.directory, options.port(type), options.backups);
+          EmbeddedClickHouse.start(
+              options.directory, options.port(type), options.backups, options.sync);
       case FLINK -> throw new IllegalArgumentException(type.label() + " is not started here");
     };
   }
@@ -207,6 +208,7 @@ public final class ServerGroup implements AutoCloseable {
     private final DataDirectory directory;
     private final Path dist;
     private String backups;
+    private boolean sync = true;
     private final Map<ServerType, Integer> ports = new EnumMap<>(ServerType.class);
     private Set<ServerType> servers =
         EnumSet.complementOf(EnumSet.of(ServerType.POSTGRES, ServerType.FLINK));
@@ -234,6 +236,12 @@ public final class ServerGroup implements AutoCloseable {
     /** The absolute folder or the S3 URL where ClickHouse may keep backups. */
     public Builder backups(String location) {
       this.backups = location;
+      return this;
+    }
+
+    /** Whether ClickHouse syncs a part before it acknowledges the insert. It does by default. */
+    public Builder sync(boolean enabled) {
+      this.sync = enabled;
       return this;
     }
 

@@ -56,6 +56,9 @@ public final class StackSettings {
   /** If this variable is {@code true}, the console does not get the generated password. */
   public static final String OPEN_CONSOLE = "HOOKLINE_CONSOLE_OPEN";
 
+  /** If this variable is {@code false}, Kafka and ClickHouse do not sync what they write. */
+  public static final String SYNC = "HOOKLINE_SYNC";
+
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
   private static final int MAX_PORT = 65_535;
 
@@ -63,6 +66,7 @@ public final class StackSettings {
   private final Path gatewayConfig;
   private final Map<String, Integer> ports = new TreeMap<>();
   private final int taskManagers;
+  private final boolean sync;
   private String gateway;
   private String admin;
   private String console;
@@ -76,6 +80,11 @@ public final class StackSettings {
       throw HooklineException.error(TASK_MANAGERS + " must be 1 or 2; got '" + count + "'");
     }
     this.taskManagers = count.isEmpty() ? 1 : Integer.parseInt(count);
+    String syncValue = context.environment().getOrDefault(SYNC, "").strip();
+    if (!syncValue.matches("true|false|")) {
+      throw HooklineException.error(SYNC + " must be true or false; got '" + syncValue + "'");
+    }
+    this.sync = !syncValue.equals("false");
   }
 
   /**
@@ -106,6 +115,7 @@ public final class StackSettings {
       }
     }
     new DataDirectory(context.home()).makePrivate();
+    new FullDiskGuard(context.home()).requireSpace();
     return settings;
   }
 
@@ -139,6 +149,10 @@ public final class StackSettings {
 
   int taskManagers() {
     return taskManagers;
+  }
+
+  boolean sync() {
+    return sync;
   }
 
   Path workerConfig() {
@@ -320,6 +334,7 @@ public final class StackSettings {
         gateway: "%s"
         admin: "%s"
         kafka: {bootstrapServers: "%s", clientProperties: credentials/kafka.properties}
+        sync: %s
         flink: "https://%s"
         clickhouse:
           url: "http://%s"
@@ -344,6 +359,7 @@ public final class StackSettings {
             gateway,
             admin,
             address("kafka"),
+            sync,
             address("flink"),
             address("clickhouse"),
             outbox(),

@@ -149,7 +149,12 @@ public final class Supervisor implements AutoCloseable {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
       }
-      watchdog = new Watchdog(stack.processes(), localJob::mustStayStopped, this::processesChanged);
+      FullDiskGuard disk = new FullDiskGuard(home.directory());
+      watchdog =
+          new Watchdog(
+              stack.processes(),
+              name -> localJob.mustStayStopped(name) || disk.mustStayStopped(name),
+              this::processesChanged);
     }
     processesChanged();
     jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::jobProblem);

@@ -163,7 +163,9 @@ class SaslKafkaIT {
     await("the topics to be made and known to the broker")
         .atMost(TIMEOUT)
         .ignoreExceptions() // such as request timeouts
-        .untilAsserted(() -> assertThat(TopicSetup.apply(as("migrations").kafka())).isEmpty());
+        .untilAsserted(
+            () ->
+                assertThat(TopicSetup.apply(as("migrations").kafka(), /* sync= */ true)).isEmpty());
     GatewayConfig.Kafka kafka =
         new GatewayConfig.Kafka(
             address, Size.parse("96MiB"), as("gateway").kafka().clientProperties());

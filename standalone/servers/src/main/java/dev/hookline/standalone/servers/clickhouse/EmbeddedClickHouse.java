@@ -49,6 +49,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private final BackupAccess backups;
   private final Path pidFile;
   private final boolean forTests;
+  private final boolean sync;
   private final Map<Password, String> passwords = new EnumMap<>(Password.class);
 
   private EmbeddedClickHouse(
@@ -58,7 +59,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
       Path log,
       Path pidFile,
       String backups,
-      boolean forTests) {
+      boolean forTests,
+      boolean sync) {
     super(NAME, "http://127.0.0.1:" + port, log.toAbsolutePath());
     Password.prepareAll(stack, Map.of());
     UsersXml.USERS.forEach(user -> passwords.put(user, user.read(stack)));
@@ -68,6 +70,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     this.library = ChdbLibrary.fetch();
     this.pidFile = pidFile.toAbsolutePath();
     this.forTests = forTests;
+    this.sync = sync;
   }
 
   /**
@@ -76,12 +79,14 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
    *
    * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
    * @param backups an absolute folder, or an http(s) URL of S3
+   * @param sync whether a part is on the disk before its insert is acknowledged
    * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within 5
    *     minutes
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException on another platform than
    *     linux-x64, or if npm is needed and missing
    */
-  public static EmbeddedClickHouse start(DataDirectory stack, int port, String backups) {
+  public static EmbeddedClickHouse start(
+      DataDirectory stack, int port, String backups, boolean sync) {
     return started(
         new EmbeddedClickHouse(
             stack,
@@ -90,7 +95,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
             stack.log(NAME),
             stack.pidFile(NAME),
             backups,
-            false));
+            /* forTests= */ false,
+            sync));
   }
 
   /**
@@ -116,7 +122,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
             log,
             pidFile,
             backups,
-            true));
+            /* forTests= */ true,
+            /* sync= */ false));
   }
 
   /** The file that exists as long as a stack's ClickHouse has the database on its disk. */
@@ -201,7 +208,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     }
     Template.write(
         "clickhouse/config.xml",
-        Map.of("port", port, "backups", backups.xml(), "sync", forTests ? 0 : 1),
+        Map.of("port", port, "backups", backups.xml(), "sync", sync ? 1 : 0),
         conf.resolve("config.xml"));
     Template.write("clickhouse/workloads.sql", Map.of(), conf.resolve("workloads.sql"));
   }

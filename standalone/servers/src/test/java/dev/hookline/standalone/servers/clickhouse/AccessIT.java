@@ -39,7 +39,7 @@ class AccessIT {
   @BeforeAll
   static void start() {
     DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString());
+    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ true);
     writer = RawHttp.writer(server);
     analyst = as(Password.ANALYST);
     auditor = as(Password.AUDITOR);
