@@ -1,14 +1,21 @@
 package dev.hookline.chaos.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SequenceWriter;
+import dev.hookline.chaos.stack.RunningStack;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.clients.gateway.Request;
+import dev.hookline.simulator.traffic.WebhookClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A line of a release's {@code deliveries.ndjson}. Released files must stay readable. */
 record Delivery(Stage stage, String source, String eventType, String id, String body) {
@@ -46,6 +53,21 @@ record Delivery(Stage stage, String source, String eventType, String id, String 
     try (SequenceWriter lines =
         JSON.writer().withRootValueSeparator("\n").writeValues(directory.resolve(FILE).toFile())) {
       lines.writeAll(deliveries);
+    }
+  }
+
+  /** Sends each delivery until the gateway acknowledges it. */
+  static void send(List<Delivery> deliveries, Installation installation) {
+    WebhookClient gateway = new WebhookClient(installation.gateway());
+    Map<String, String> secrets = new HashMap<>();
+    for (Delivery delivery : deliveries) {
+      String secret =
+          secrets.computeIfAbsent(
+              delivery.source(),
+              source -> installation.webhookSecret(ORG, source, System.getenv()));
+      Request request = delivery.outgoing().request(secret);
+      RunningStack.await("a 2xx")
+          .untilAsserted(() -> assertThat(gateway.send(request).join().status()).isIn(200, 202));
     }
   }
 

@@ -1,14 +1,15 @@
 package dev.hookline.chaos.upgrade;
 
-import static dev.hookline.chaos.upgrade.RunningStack.TIMEOUT;
-import static dev.hookline.chaos.upgrade.RunningStack.await;
-import static dev.hookline.chaos.upgrade.RunningStack.execute;
+import static dev.hookline.chaos.stack.RunningStack.TIMEOUT;
+import static dev.hookline.chaos.stack.RunningStack.await;
+import static dev.hookline.chaos.stack.RunningStack.execute;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.Http;
@@ -91,13 +92,13 @@ class ReleaseRecorder {
       CommandRun catalog =
           stack.run("catalog", "apply", home.resolve("conf/demo-catalog.yaml").toString());
       assertThat(catalog.exitCode()).as("%s", catalog).isZero();
-      stack.send(Stage.STORED.of(deliveries));
+      Delivery.send(Stage.STORED.of(deliveries), stack.installation);
       stack.audit();
       Files.write(release.resolve("views.tsv"), stableColumns(stack));
 
       restartWithoutCheckpoints(stack);
       List<Delivery> pending = Stage.PENDING.of(deliveries);
-      stack.send(pending);
+      Delivery.send(pending, stack.installation);
       await("the job to read").until(() -> recordsReceived(stack) >= pending.size());
       Files.move(savepoint(stack), fixture.resolve("savepoint"));
       new LocalJob(stack.home).stop();
@@ -105,7 +106,7 @@ class ReleaseRecorder {
           .as("the savepoint's blocks are not inserted")
           .isEqualTo(Stage.STORED.of(deliveries).size());
 
-      stack.send(Stage.UNREAD.of(deliveries));
+      Delivery.send(Stage.UNREAD.of(deliveries), stack.installation);
     }
     dumpOutbox(home, Stage.IN_OUTBOX.of(deliveries), fixture.resolve("outbox.sql"));
     Delivery.write(deliveries, fixture);

@@ -1,11 +1,12 @@
 package dev.hookline.chaos.upgrade;
 
-import static dev.hookline.chaos.upgrade.RunningStack.await;
-import static dev.hookline.chaos.upgrade.RunningStack.execute;
+import static dev.hookline.chaos.stack.RunningStack.await;
+import static dev.hookline.chaos.stack.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.ExitCode;
@@ -76,8 +77,8 @@ class UpgradeIT {
 
       // Redis is empty, so only the job's restored state knows these. The events of the other
       // stages are not repeated: a duplicate would hide their loss.
-      stack.send(Stage.STORED.of(deliveries));
-      stack.send(Stage.NEW.of(deliveries));
+      Delivery.send(Stage.STORED.of(deliveries), stack.installation);
+      Delivery.send(Stage.NEW.of(deliveries), stack.installation);
       try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
         await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
       }

@@ -1,4 +1,4 @@
-package dev.hookline.chaos.upgrade;
+package dev.hookline.chaos.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,9 +6,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.gateway.Request;
 import dev.hookline.simulator.traffic.Polling;
-import dev.hookline.simulator.traffic.WebhookClient;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
@@ -25,19 +23,25 @@ import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
 /** {@code hookline up --with outbox} as a child process, with the settings in the home's conf. */
-final class RunningStack implements AutoCloseable {
-  static final Duration TIMEOUT = Duration.ofMinutes(6);
-  static final String CLASS_PATH = System.getProperty("java.class.path");
+public final class RunningStack implements AutoCloseable {
+  public static final Duration TIMEOUT = Duration.ofMinutes(6);
+  public static final String CLASS_PATH = System.getProperty("java.class.path");
 
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
-  final Home home;
-  final Installation installation;
-  final FlinkClient flink;
+  public final Home home;
+  public final Installation installation;
+  public final FlinkClient flink;
   private final ChildProcess up;
 
   /** Starts the stack, and waits until the job runs. */
-  RunningStack(Path directory, String classPath, Map<String, String> variables) {
+  public RunningStack(Path directory, String classPath, Map<String, String> variables) {
+    this(directory, classPath, variables, "");
+  }
+
+  /** Starts a stack that must give this advice to the operator. */
+  public RunningStack(
+      Path directory, String classPath, Map<String, String> variables, String advice) {
     home = new Home(directory);
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("HOOKLINE_HOME", directory.toString());
@@ -55,9 +59,15 @@ final class RunningStack implements AutoCloseable {
     try {
       up.awaitReady(
           "the stack",
-          () -> home.state().filter(state -> state.phase() == StackState.Phase.READY).isPresent(),
+          () ->
+              home.state()
+                  .filter(
+                      state ->
+                          state.phase() == StackState.Phase.READY
+                              && state.supervisor().pid() == up.pid())
+                  .isPresent(),
           TIMEOUT);
-      assertThat(home.state().orElseThrow().message()).isEmpty();
+      assertThat(home.state().orElseThrow().message()).isEqualTo(advice);
     } catch (RuntimeException | AssertionError e) {
       close();
       throw e;
@@ -66,59 +76,49 @@ final class RunningStack implements AutoCloseable {
     flink = new FlinkClient(installation.flink());
   }
 
-  static ConditionFactory await(String what) {
+  public static ConditionFactory await(String what) {
     return Polling.await(what, TIMEOUT);
   }
 
   /** Starts only the PostgreSQL of a home. Its user needs no password. */
-  static PostgresServer startPostgres(Path home) {
+  public static PostgresServer startPostgres(Path home) {
     return PostgresServer.start(new DataDirectory(home), 0, "", step -> {});
   }
 
   /** Runs a program that must succeed. */
-  static void execute(Path directory, String... command) {
+  public static void execute(Path directory, String... command) {
     CommandOutput output = CommandOutput.of(directory, TIMEOUT, List.of(command));
     assertThat(output.exitCode()).as(output.text()).isZero();
   }
 
-  /** Sends each delivery until the gateway acknowledges it. */
-  void send(List<Delivery> deliveries) {
-    WebhookClient gateway = new WebhookClient(installation.gateway());
-    Map<String, String> secrets = new HashMap<>();
-    for (Delivery delivery : deliveries) {
-      String secret =
-          secrets.computeIfAbsent(
-              delivery.source(),
-              source -> installation.webhookSecret(Delivery.ORG, source, System.getenv()));
-      Request request = delivery.outgoing().request(secret);
-      await("a 2xx")
-          .untilAsserted(() -> assertThat(gateway.send(request).join().status()).isIn(200, 202));
-    }
-  }
-
   /** Runs a command of this build. */
-  CommandRun run(String... arguments) {
+  public CommandRun run(String... arguments) {
     return CommandRun.ofDistribution(home.directory(), arguments);
   }
 
   /** Runs an audit, which may find differences. */
-  CommandRun runAudit() {
+  public CommandRun runAudit() {
     return run("audit", "--json", "--wait", Long.toString(TIMEOUT.toSeconds()));
   }
 
   /** Runs an audit that must pass. */
-  CommandRun audit() {
+  public CommandRun audit() {
     CommandRun audit = runAudit();
     assertThat(audit.exitCode()).as("%s", audit).isZero();
     return audit;
   }
 
-  List<String> rows(String sql) {
+  public List<String> rows(String sql) {
     return installation.auditor().text(sql, "TSVRaw").lines().toList();
   }
 
-  long number(String sql) {
+  public long number(String sql) {
     return Long.parseLong(rows(sql).get(0));
+  }
+
+  /** Returns the supervisor's process. */
+  public ProcessHandle supervisor() {
+    return ProcessHandle.of(up.pid()).orElseThrow();
   }
 
   /** Stops the stack as {@code hookline down} does. */

@@ -1,0 +1,133 @@
+package dev.hookline.chaos.disk;
+
+import dev.hookline.chaos.tables.MergeBlocker;
+import static dev.hookline.chaos.stack.RunningStack.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Cuts the power of the stack of {@code hookline up}. The steps share a stack, because each start
+ * costs half a minute. With {@code HOOKLINE_SYNC=false} in the environment, the first step fails.
+ */
+class PowerCutIT {
+
+  private static final String PERSON = "edsger";
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path work;
+
+  private StackUnderTraffic stack;
+  private final List<ProcessHandle> commands = new ArrayList<>();
+
+  @Test
+  void aPowerCutLosesNothingAndAnInterruptedCommandCanRunAgain() throws Exception {
+    try (StackUnderTraffic opened = new StackUnderTraffic(work)) {
+      stack = opened;
+      stack.start("");
+      Ledger.create(stack.writer());
+      MergeBlocker.apply(stack.writer());
+      cutDuringDeliveries();
+      cutDuringRecover();
+      cutDuringRebuildAndErase();
+    } finally {
+      commands.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private void cutDuringDeliveries() throws Exception {
+    stack.startTraffic();
+    stack.awaitMoreEvents(50);
+    stack.run("backup");
+    stack.awaitMoreEvents(20);
+
+    cutPower(/* partlyWrittenBack= */ false);
+    stack.start("");
+
+    stack.drain();
+    stack.assertExact();
+  }
+
+  /** Restores the backup that was made just before the first cut. */
+  private void cutDuringRecover() throws Exception {
+    MigrationSettings admin = stack.up.installation.migration();
+    new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), "system")
+        .execute(Sql.of("DROP DATABASE hookline SYNC"));
+    stack.startTraffic();
+    String[] recover = {"recover", "--backup", "latest", "--yes"};
+    freezeWhen("SELECT count() FROM normalized_events", recover);
+
+    cutPower(/* partlyWrittenBack= */ true);
+    stack.start("a recovery was interrupted: run 'hookline recover' again");
+    stack.run(recover);
+
+    stack.drain();
+    Ledger.refill(stack.writer()); // a backup does not copy all tables at the same instant
+    stack.assertExact();
+  }
+
+  private void cutDuringRebuildAndErase() throws Exception {
+    String events = "SELECT concat(org, source, event_id) FROM v_events ORDER BY ALL";
+    List<String> eventsBefore = stack.up.rows(events);
+    String mentions =
+        "SELECT count() FROM normalized_events WHERE payload ILIKE '%" + PERSON + "%'";
+    assertThat(number(mentions)).isPositive();
+    stack.writer().execute(Sql.of("TRUNCATE TABLE pull_requests"));
+    freezeWhen("SELECT count() FROM pull_requests", "rebuild");
+    String[] erase = {"erase", PERSON, "--everywhere", PERSON, "--yes"};
+    freezeWhen(
+        "SELECT count() FROM system.parts WHERE match(table, '^erase_') AND NOT match(table, 'values$')",
+        erase);
+
+    cutPower(/* partlyWrittenBack= */ true);
+    stack.start("");
+    stack.run("rebuild");
+    stack.run(erase);
+
+    stack.up.audit();
+    assertThat(stack.up.rows(events)).isEqualTo(eventsBefore);
+    assertThat(number(mentions)).isZero();
+  }
+
+  /** Starts a command, and freezes it as soon as the query's count is positive. */
+  private void freezeWhen(String count, String... arguments) {
+    ChildProcess command =
+        ChildProcess.builder(arguments[0], CommandRun.commandLine(arguments))
+            .environment(Map.of("HOOKLINE_HOME", stack.up.home.directory().toString()))
+            .log(work.resolve(arguments[0] + ".log"))
+            .start();
+    ProcessHandle process = ProcessHandle.of(command.pid()).orElseThrow();
+    commands.add(process);
+    await(arguments[0] + " to write")
+        .pollInterval(Duration.ofMillis(20))
+        .ignoreExceptionsInstanceOf(HooklineException.class) // the table does not exist yet
+        .until(() -> !command.isAlive() || number(count) > 0);
+    stack.disk.freeze(List.of(process));
+    assertThat(command.isAlive()).as(command.logTail()).isTrue();
+  }
+
+  private long number(String sql) {
+    return Long.parseLong(stack.writer().text(sql, "TSV").strip());
+  }
+
+  private void cutPower(boolean partlyWrittenBack) throws IOException {
+    commands.add(stack.up.supervisor());
+    stack.disk.cutPower(commands, partlyWrittenBack);
+    commands.clear();
+  }
+}
