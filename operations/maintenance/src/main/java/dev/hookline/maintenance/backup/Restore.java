@@ -66,14 +66,7 @@ final class Restore {
         skipped.add(target.name());
         continue;
       }
-      location.copy(
-          "RESTORE TABLE %s.%s AS %s.%s FROM %s"
-              .formatted(
-                  quote(source.database()),
-                  quote(source.table()),
-                  quote(writer.database()),
-                  staged,
-                  location.clause(backup)));
+      stage(source);
       if (source.table().equals(MIGRATIONS)) {
         // The migrations are not copied, because the live list describes the live tables.
         if (target != null) {
@@ -81,6 +74,11 @@ final class Restore {
         }
       } else if (target == null) {
         added += count(staged);
+        // A merge writes each part again, and syncs it.
+        execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
+        execute(
+            "ALTER TABLE %s RESET SETTING max_suspicious_broken_parts, max_suspicious_broken_parts_bytes"
+                .formatted(staged));
         execute("RENAME TABLE %s TO %s".formatted(staged, quote(source.table())));
       } else {
         added += addMissingRows(target);
@@ -88,6 +86,26 @@ final class Restore {
       staging.dropAll();
     }
     return new RestoreResult(backup, added, List.copyOf(skipped));
+  }
+
+  /**
+   * Restores a table as the staging table. RESTORE syncs no file, so a power cut can break every
+   * part. ClickHouse would then refuse to start, unless the table allows that many broken parts.
+   */
+  private void stage(Source source) {
+    String restore =
+        "RESTORE TABLE %s.%s AS %s.%s FROM %s"
+            .formatted(
+                quote(source.database()),
+                quote(source.table()),
+                quote(writer.database()),
+                staged,
+                location.clause(backup));
+    location.copy(restore + ", structure_only = 1");
+    execute(
+        "ALTER TABLE %s MODIFY SETTING max_suspicious_broken_parts = %d, max_suspicious_broken_parts_bytes = %d"
+            .formatted(staged, Long.MAX_VALUE, Long.MAX_VALUE));
+    location.copy(restore + ", allow_different_table_def = 1");
   }
 
   /** Lists the backup's tables. The migrations come first. The last table completes the restore. */

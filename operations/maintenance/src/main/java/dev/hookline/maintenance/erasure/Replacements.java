@@ -72,9 +72,11 @@ final class Replacements {
     if (changedColumns.isEmpty()) {
       valuesTable =
           writer.database() + "." + StagingTables.ofNewRun(writer, COMMAND).name("values");
+      // In memory only. ClickHouse does not sync this engine's files, and cannot start with a torn
+      // one.
       writer.execute(
           Sql.of(
-              "CREATE TABLE %s (old String, new String) ENGINE = Join(ANY, LEFT, old)"
+              "CREATE TABLE %s (old String, new String) ENGINE = Join(ANY, LEFT, old) SETTINGS persistent = 0"
                   .formatted(valuesTable)));
     }
     changedColumns.add(column);

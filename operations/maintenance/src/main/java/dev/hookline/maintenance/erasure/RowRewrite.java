@@ -76,7 +76,7 @@ final class RowRewrite {
         .forEach(otherPrefix -> completeOrAbort(otherPrefix, ""));
     try {
       writer.execute(rows.bind("INSERT INTO %sdraft %s".formatted(prefix, oldRows)));
-      createCopies(prefix, newValues);
+      createCopies(prefix, condition, newValues);
       execute("RENAME TABLE %1$sdraft TO %1$sjournal".formatted(prefix));
     } catch (ClickHouseException e) {
       if (exists(prefix + "draft")) {
@@ -89,7 +89,7 @@ final class RowRewrite {
     completeOrAbort(prefix, changesKey ? "" : rows.mutationLabel());
   }
 
-  private void createCopies(String prefix, Map<String, String> newValues) {
+  private void createCopies(String prefix, String condition, Map<String, String> newValues) {
     Replicas.createLocalTable(writer, prefix + "copies", table.name());
     // Without merges the parts keep their checksums, by which a replicated table skips a
     // repetition.
@@ -100,9 +100,13 @@ final class RowRewrite {
         table.columns().stream()
             .map(column -> newValues.getOrDefault(column.name(), column.quoted()))
             .collect(Collectors.joining(", "));
+    // A restart of ClickHouse empties the staged values. An unchanged copy would be deleted too.
     execute(
-        "INSERT INTO %scopies (%s) SELECT %s FROM %sdraft SETTINGS async_insert = 0, insert_deduplicate = 0"
-            .formatted(prefix, MergeTreeTable.quote(table.columns()), values, prefix));
+        """
+        INSERT INTO %scopies (%s) SELECT %s FROM %sdraft
+        WHERE NOT throwIf(NOT (%s), 'ClickHouse was restarted; run the command again')
+        SETTINGS async_insert = 0, insert_deduplicate = 0"""
+            .formatted(prefix, MergeTreeTable.quote(table.columns()), values, prefix, condition));
   }
 
   /**
