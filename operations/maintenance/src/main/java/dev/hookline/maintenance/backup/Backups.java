@@ -131,7 +131,9 @@ public final class Backups {
         && writer.strings(Sql.of("SELECT org FROM normalized_events LIMIT 1")).isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(create(id.get(), newest));
+    Backup backup = create(id.get(), newest);
+    new ChainFolder(Path.of(location())).markScheduled(backup);
+    return Optional.of(backup);
   }
 
   /**
@@ -139,7 +141,8 @@ public final class Backups {
    * Does nothing unless the backups are in a folder on this machine.
    *
    * <p>A chain with a backup that the database lacks may be the only copy of lost data. Such a
-   * chain is neither counted nor removed.
+   * chain is neither counted nor removed. Neither is a chain with a backup that {@link
+   * #createIfDue} has not marked as its own.
    *
    * @param created the backup that was just made, which has the rows of all removed chains
    */
@@ -153,7 +156,7 @@ public final class Backups {
         writer.text("SELECT name FROM started_backups", "TSV").lines().toList();
     NavigableSet<String> removable = new TreeSet<>(inDatabase);
     for (Backup backup : complete) {
-      if (!inDatabase.contains(backup.name())) {
+      if (!inDatabase.contains(backup.name()) || !folder.isScheduled(backup)) {
         removable.remove(backup.base());
       }
     }

@@ -51,6 +51,21 @@ record ChainFolder(Path root) {
     }
   }
 
+  /** Marks a backup as the worker's, if it is in a folder of this machine. */
+  void markScheduled(Backup backup) {
+    try {
+      if (contains(backup) && Files.isWritable(root)) {
+        DurableFile.write(scheduledMarker(backup), new byte[0]);
+      }
+    } catch (IOException e) {
+      throw HooklineException.error("cannot write " + scheduledMarker(backup) + ": " + e, e);
+    }
+  }
+
+  boolean isScheduled(Backup backup) {
+    return Files.exists(scheduledMarker(backup));
+  }
+
   /** Removes the chains of these names, complete or not, and returns the names that existed. */
   List<String> remove(Set<String> chains) {
     List<String> existing =
@@ -73,6 +88,10 @@ record ChainFolder(Path root) {
       throw HooklineException.error(
           "cannot remove the old backups in " + root.resolve(chain) + ": " + e, e);
     }
+  }
+
+  private Path scheduledMarker(Backup backup) {
+    return root.resolve(backup.path()).resolve(".scheduled");
   }
 
   private Path index(Backup backup) {

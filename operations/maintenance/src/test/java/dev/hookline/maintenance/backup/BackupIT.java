@@ -72,6 +72,7 @@ class BackupIT {
   @Test
   void bringsEverythingBackAfterATotalLoss() throws IOException {
     run("CREATE TABLE `my notes` ENGINE = MergeTree ORDER BY id AS SELECT 7 AS id");
+    run("CREATE TABLE no_notes (id UInt8) ENGINE = MergeTree ORDER BY id");
     run("INSERT INTO accounts (org, source, account_id) VALUES ('acme', 'github', '1')");
     insertEvents(0, 3000);
     Backup full = backups.create(false);
@@ -100,6 +101,10 @@ class BackupIT {
         .isEqualTo("3010\t3010");
     assertThat(run("SELECT account_id FROM accounts")).isEqualTo("1");
     assertThat(run("SELECT id FROM `my notes`")).isEqualTo("7");
+    assertThat(run("SELECT min(level) FROM system.parts WHERE table = 'my notes' AND active"))
+        .as("only a merge syncs a restored part")
+        .isEqualTo("1");
+    assertThat(run("SHOW CREATE no_notes")).doesNotContain("broken_parts");
     assertThat(backups.restore(incremental, step -> {}))
         .isEqualTo(new RestoreResult(incremental, 0, List.of("my notes")));
     assertThat(backups.create(false).base()).isEqualTo(full.name());
@@ -227,11 +232,11 @@ class BackupIT {
 
   @Test
   void keepsTheNewestChainsAndFinishesAnInterruptedRemoval() throws IOException {
-    Backup halfRemoved = backups.create(true);
-    Backup old = backups.create(true);
-    Backup kept = backups.create(true);
-    Backup dead = backups.create(true);
-    Backup newest = backups.create(true);
+    Backup halfRemoved = scheduled(true);
+    Backup old = scheduled(true);
+    Backup kept = scheduled(true);
+    Backup dead = scheduled(true);
+    Backup newest = scheduled(true);
     Files.delete(folder.resolve(halfRemoved.path()).resolve(".backup"));
     Files.writeString(folder.resolve(dead.path()).resolve(".lock"), "a UUID");
 
@@ -246,17 +251,33 @@ class BackupIT {
 
   @Test
   void keepsAChainUntilTheDatabaseHasAllOfItsBackups() {
-    Backup full = backups.create(true);
-    Backup incremental = backups.create(false);
+    Backup full = scheduled(true);
+    Backup incremental = scheduled(false);
     run("TRUNCATE TABLE started_backups"); // as in a new database
 
-    Backup afterLoss = backups.create(true);
+    Backup afterLoss = scheduled(true);
     assertThat(keeping(1).removeOldChains(afterLoss)).isEmpty();
     backups.restore(full, step -> {});
-    Backup newest = backups.create(true);
+    Backup newest = scheduled(true);
     keeping(1).removeOldChains(newest);
 
     assertThat(backups.list()).containsExactly(full, incremental, newest);
+  }
+
+  @Test
+  void keepsTheChainOfABackupThatAUserMadeUntilTheUserDeletesIt() throws IOException {
+    insertEvents(0, 1);
+    Backup base = backups.createIfDue(DAY).orElseThrow();
+    Backup incremental = backups.create(false);
+    Backup full = backups.create(true);
+    Backup old = scheduled(true);
+    Backup newest = scheduled(true);
+
+    assertThat(keeping(1).removeOldChains(newest)).containsExactly(old.name());
+    assertThat(backups.list()).containsExactly(base, incremental, full, newest);
+
+    FileTree.delete(folder.resolve(incremental.path()));
+    assertThat(keeping(1).removeOldChains(newest)).containsExactly(base.name());
   }
 
   @Test
@@ -274,6 +295,12 @@ class BackupIT {
 
   private static Backups backups(Map<String, String> settings) {
     return new Backups(writer, Settings.of(BackupConfig.class, settings));
+  }
+
+  private Backup scheduled(boolean full) {
+    Backup backup = backups.create(full);
+    new ChainFolder(folder).markScheduled(backup);
+    return backup;
   }
 
   private Backups keeping(int chains) {
