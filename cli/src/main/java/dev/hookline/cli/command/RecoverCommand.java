@@ -20,6 +20,7 @@ import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.MissingSpan;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
+import dev.hookline.maintenance.recovery.Truncation;
 import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,10 @@ import picocli.CommandLine.Option;
       "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete."
     })
 public final class RecoverCommand extends InstallationCommand {
+
+  private static final String NO_GAP =
+      "The stored events show no gap. But a record that Kafka lost before it was stored leaves no"
+          + " trace. If Kafka lost data, have the events of that time redelivered.";
 
   @Option(
       names = "--backup",
@@ -161,11 +166,17 @@ public final class RecoverCommand extends InstallationCommand {
                     + result.rebuild().withoutPayload()
                     + result.rebuild().unreadable(),
                 result.removedDuplicates()));
-    terminal.print(
-        result
-            .missing()
-            .map(RecoverCommand::describe)
-            .orElse("No span is missing: Kafka continues where the stored events end."));
+    for (Truncation truncation : result.truncations()) {
+      terminal.print(
+          "Kafka's log was truncated: partition %d lost its records from offset %d on."
+              .formatted(truncation.partition(), truncation.offset()));
+    }
+    terminal.print(result.missing().map(RecoverCommand::describe).orElse(NO_GAP));
+    if (!result.truncations().isEmpty()) {
+      terminal.print(
+          "First empty Redis, or restart the gateways if they have no Redis."
+              + " Otherwise they treat the lost events as duplicates.");
+    }
     terminal.print(
         "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"
             + " reconcile and audits. If ClickHouse lost data, repeat those since "

@@ -69,7 +69,7 @@ public final class RejectsCommand {
   }
 
   private static String line(Object... cells) {
-    return "%-12s %-20s  %-21s  %-20s %s".formatted(cells);
+    return "%-18s %-20s  %-21s  %-20s %s".formatted(cells);
   }
 
   @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)

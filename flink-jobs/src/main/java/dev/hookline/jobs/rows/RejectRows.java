@@ -8,7 +8,7 @@ import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
 
-/** Rows of {@code rejected_events}, keyed by the record's position in the topic and the reason. */
+/** Rows of {@code rejected_events}, keyed by the record, its position and the reason. */
 public final class RejectRows {
   /** The table's name. */
   public static final String TABLE = "rejected_events";

@@ -183,8 +183,8 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     if (next > range.end()) {
       throw new TopicValidationException(
           ("the next offset of %s is %d, but the log ends at %d: records that the job has read"
-                  + " were lost. The job has stopped reading. Delete the topic, because its"
-                  + " offsets would be used twice, and run 'hookline recover'")
+                  + " were lost. The job has stopped reading. Run 'hookline recover', and keep"
+                  + " the topic: it holds the events that were accepted since")
               .formatted(topicPartition, next, range.end()));
     }
   }

@@ -31,6 +31,9 @@ public final class ContinuousAudit implements AutoCloseable {
   /** The maximum number of records of one audit. */
   private static final int MAX_RECORDS = 100_000;
 
+  /** How many audited records of each partition are read again. Not every record has a row. */
+  private static final int RECHECKED_RECORDS = 20;
+
   private static final String HISTORY =
       """
       SELECT max(audited_at) AS last,
@@ -107,6 +110,7 @@ public final class ContinuousAudit implements AutoCloseable {
     if (!due) {
       return Optional.empty();
     }
+    position = rewindIfTruncated(position, all);
     OffsetRanges offsets = position.next(all, committed, maxRecords);
     Instant until = firstUnaudited(offsets, all, startedAt);
     AuditReport.Coverage coverage =
@@ -120,6 +124,26 @@ public final class ContinuousAudit implements AutoCloseable {
             .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report);
+  }
+
+  /**
+   * Moves the position back if the last audited records were replaced. A truncated log can grow
+   * past the job's offset, and the job then skips the new records before that offset.
+   */
+  private AuditPosition rewindIfTruncated(AuditPosition position, OffsetRanges all) {
+    Map<Integer, Long> ends = new TreeMap<>(position.ends());
+    ends.replaceAll(
+        (partition, end) -> {
+          if (!position.topicId().equals(all.topicId()) || !all.contains(partition, end - 1)) {
+            return end;
+          }
+          long from = Math.max(all.ranges().get(partition).from(), end - RECHECKED_RECORDS);
+          List<TruncatedRows.Row> replaced =
+              TruncatedRows.find(
+                  connections.clickHouse(), log, all, partition, new Range(from, end));
+          return replaced.isEmpty() ? end : from;
+        });
+    return new AuditPosition(position.topicId(), ends, position.completeUntil());
   }
 
   /**

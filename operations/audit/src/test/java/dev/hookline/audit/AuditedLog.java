@@ -204,9 +204,9 @@ public abstract class AuditedLog {
   }
 
   /** Adds a duplicate of each of these events' rows, changed as {@code replaced} says. */
-  static void writeAgain(String ids, String replaced) {
+  protected static void writeAgain(String ids, String replaced) {
     run(
-        "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM v_events_with_payloads WHERE event_id IN (%s)"
+        "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM (SELECT * FROM v_events_with_payloads WHERE event_id IN (%s))"
             .formatted(replaced, ids));
   }
 
@@ -232,13 +232,13 @@ public abstract class AuditedLog {
     return flink.address();
   }
 
-  static ClickHouseClient writer() {
+  protected static ClickHouseClient writer() {
     EmbeddedClickHouse server = STACK.clickHouse();
     return new ClickHouseClient(
         URI.create(server.httpUrl()), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
   }
 
-  static Connections connections(String clickHouseUrl) {
+  protected static Connections connections(String clickHouseUrl) {
     return new Connections(
         new KafkaConfig(STACK.kafka().bootstrapServers(), KafkaAccess.NONE),
         new FlinkClient(flink.address()),

@@ -80,6 +80,29 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
+  void findsALogThatWasTruncatedAndHasGrownPastTheAuditedOffsets() throws Exception {
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      // The job has stored another record from the offset of c, and has skipped c.
+      writeAgain("'c'", "'truncated' AS event_id");
+      run("DELETE FROM normalized_events WHERE event_id = 'c'");
+
+      AuditReport report = audit.poll().orElseThrow();
+      assertThat(report.findings().lost()).isOne();
+      assertThat(report.findings().invented()).isOne();
+
+      // As a recovery leaves the rows.
+      run(
+          "ALTER TABLE normalized_events UPDATE topic_id = '@truncated' WHERE event_id = 'truncated' SETTINGS mutations_sync = 2");
+      writeAgain("'truncated'", "'c' AS event_id, '' AS topic_id");
+      run("TRUNCATE TABLE audits");
+      writeAgain("'b'", "'forged' AS event_id");
+      audit.poll();
+      assertThat(audit.poll().orElseThrow().findings().invented()).isOne();
+    }
+  }
+
+  @Test
   void otherDifferencesAreStoredWhenTheyRepeatAndKeepThePosition() throws Exception {
     facts.update();
     run("INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)");

@@ -5,16 +5,18 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The time between the last record that ClickHouse has and the first that Kafka has. Events that
- * the gateway received in this span may be missing from both. The span depends only on rows whose
- * records have left Kafka, so a repeated recovery finds the same span.
+ * The time in which the gateway may have received events that neither ClickHouse nor Kafka has. It
+ * depends only on the recorded truncations, and on rows whose records have left Kafka. So a
+ * repeated recovery finds the same span.
  *
- * @param from the epoch if ClickHouse has nothing older than Kafka
+ * @param from the epoch if the start is unknown; never after {@code until}
  */
 public record MissingSpan(Instant from, Instant until) {
 
@@ -24,12 +26,13 @@ public record MissingSpan(Instant from, Instant until) {
   /** Selects the last row of each partition whose record has left Kafka. No time counts as 1970. */
   private static final String LAST_STORED =
       """
-      SELECT topic_id, kafka_partition, max(kafka_offset) AS last_offset, max(received_at) AS last_time
+      SELECT topic_id, kafka_partition, max(kafka_offset) AS last_offset,
+          argMaxIf(received_at, kafka_offset, received_at > 0) AS last_time
       FROM (
           SELECT topic_id, kafka_partition, kafka_offset, received_at FROM normalized_events
           UNION ALL
           SELECT topic_id, kafka_partition, kafka_offset, received_at FROM rejected_events)
-      WHERE NOT %s AND NOT %s
+      WHERE NOT %s AND NOT %s AND position(topic_id, '@') = 0
       GROUP BY topic_id, kafka_partition
       ORDER BY max(max(received_at)) OVER (PARTITION BY topic_id), topic_id""";
 
@@ -37,7 +40,7 @@ public record MissingSpan(Instant from, Instant until) {
       String topicId, int kafkaPartition, long lastOffset, Instant lastTime) {}
 
   /**
-   * Compares the stored rows with the start of the topic.
+   * Compares the stored rows with the start of the topic, and adds the truncations.
    *
    * @param firstRecords the time of the first record of each partition that has one
    */
@@ -45,6 +48,7 @@ public record MissingSpan(Instant from, Instant until) {
       ClickHouseClient clickHouse,
       OffsetRanges topic,
       Map<Integer, Instant> firstRecords,
+      List<Truncation> truncations,
       Instant now) {
     Map<Integer, LastRecord> lastOfThisTopic = new HashMap<>();
     Map<String, Instant> earlierTopics = new HashMap<>();
@@ -64,27 +68,36 @@ public record MissingSpan(Instant from, Instant until) {
     Optional<Instant> replacedAt =
         Optional.ofNullable(earlierTopics.get(newestEarlierTopic))
             .filter(time -> lastOfThisTopic.isEmpty());
-    Instant firstOfAll = firstRecords.values().stream().reduce(now, MissingSpan::min);
-    Optional<MissingSpan> span = replacedAt.map(from -> new MissingSpan(from, firstOfAll));
+    Instant firstOfAll = firstRecords.values().stream().reduce(MissingSpan::min).orElse(now);
+    List<MissingSpan> gaps = new ArrayList<>();
+    replacedAt.ifPresent(from -> gaps.add(between(from, firstOfAll, now)));
     for (Map.Entry<Integer, OffsetRanges.Range> partition : topic.ranges().entrySet()) {
       LastRecord none =
           new LastRecord("", partition.getKey(), -1, replacedAt.orElse(Instant.EPOCH));
       LastRecord last = lastOfThisTopic.getOrDefault(partition.getKey(), none);
       if (last.lastOffset() + 1 < partition.getValue().from()) {
-        MissingSpan gap =
-            new MissingSpan(last.lastTime(), firstRecords.getOrDefault(partition.getKey(), now));
-        span = Optional.of(span.map(gap::union).orElse(gap));
+        gaps.add(between(last.lastTime(), firstRecords.getOrDefault(partition.getKey(), now), now));
       }
     }
-    return span.map(found -> found.withMargin(now));
+    truncations.forEach(
+        truncation -> gaps.add(between(truncation.from(), truncation.until(), now)));
+    return gaps.stream().reduce(MissingSpan::union);
+  }
+
+  /**
+   * Returns one gap with its margins. If it would run backwards, a clock has jumped. Either time
+   * may then be the wrong one, so the start is unknown.
+   */
+  private static MissingSpan between(Instant before, Instant after, Instant now) {
+    Instant from = max(Instant.EPOCH, before.minus(MARGIN));
+    Instant until = max(after, min(now, after.plus(MARGIN)));
+    return before.isAfter(until)
+        ? new MissingSpan(Instant.EPOCH, max(before, now))
+        : new MissingSpan(from, until);
   }
 
   private MissingSpan union(MissingSpan other) {
     return new MissingSpan(min(from, other.from), max(until, other.until));
-  }
-
-  private MissingSpan withMargin(Instant now) {
-    return new MissingSpan(max(Instant.EPOCH, from.minus(MARGIN)), min(now, until.plus(MARGIN)));
   }
 
   private static Instant min(Instant a, Instant b) {

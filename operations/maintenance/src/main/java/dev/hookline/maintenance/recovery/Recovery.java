@@ -19,6 +19,7 @@ import dev.hookline.maintenance.rebuild.RebuildResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -28,6 +29,7 @@ import java.util.function.Consumer;
  *
  * <ol>
  *   <li>It stops the job, and restores a backup if there is one.
+ *   <li>It records where Kafka's log was truncated, and marks the rows of the lost records.
  *   <li>It removes duplicate rows and objects without an event, and computes both hourly tables
  *       from the events.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
@@ -36,7 +38,7 @@ import java.util.function.Consumer;
  *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
  * </ol>
  *
- * <p>It keeps no state. After a failure or a kill at any step, run it again.
+ * <p>After a failure or a kill at any step, run it again.
  */
 public final class Recovery {
 
@@ -81,11 +83,14 @@ public final class Recovery {
   public RecoveryResult run(Runnable restore) throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
+    restore.run();
+    progress.accept("looking for a truncation of Kafka's log");
+    List<Truncation> truncations;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
+      truncations = new Truncations(writer, log, now()).repair();
       // Resets the committed offsets, which would wrongly say that the job has caught up.
       log.rewindJob();
     }
-    restore.run();
 
     EventTables tables = new EventTables(writer);
     progress.accept("removing duplicate rows");
@@ -100,8 +105,7 @@ public final class Recovery {
     Optional<MissingSpan> missing;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       OffsetRanges topic = log.now();
-      Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-      missing = MissingSpan.find(writer, topic, log.firstTimes(), now);
+      missing = MissingSpan.find(writer, topic, log.firstTimes(), truncations, now());
       awaitJob(log, topic);
     }
 
@@ -117,7 +121,11 @@ public final class Recovery {
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
     job.recoveryFinished();
-    return new RecoveryResult(duplicates, missing, rebuild, audit);
+    return new RecoveryResult(duplicates, truncations, missing, rebuild, audit);
+  }
+
+  private static Instant now() {
+    return Instant.now().truncatedTo(ChronoUnit.MILLIS);
   }
 
   private void awaitJob(WebhookLog log, OffsetRanges topic) throws InterruptedException {

@@ -2,17 +2,20 @@ package dev.hookline.maintenance.recovery;
 
 import dev.hookline.audit.AuditReport;
 import dev.hookline.maintenance.rebuild.RebuildResult;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What a recovery did.
  *
  * @param removedDuplicates stored rows beyond the first of each event
- * @param missing the span in which accepted events may be missing; empty if there is none
+ * @param truncations those that this recovery or a recent one has found
+ * @param missing the span in which accepted events may be missing; empty if no gap was found
  * @param audit the full audit at the end
  */
 public record RecoveryResult(
     long removedDuplicates,
+    List<Truncation> truncations,
     Optional<MissingSpan> missing,
     RebuildResult rebuild,
     AuditReport audit) {}

@@ -24,7 +24,8 @@ public record RejectFilter(
   /** The maximum number of rejects that one command handles. */
   public static final int MAX_LIMIT = 10_000;
 
-  private static final Pattern ID = Pattern.compile("(0|[1-9]\\d{0,8})/(0|[1-9]\\d{0,17})");
+  private static final Pattern ID =
+      Pattern.compile("(0|[1-9]\\d{0,8})/(0|[1-9]\\d{0,17})(@[0-9a-f]{8})?");
   private static final List<String> REASONS =
       Stream.of(RejectReason.values()).map(RejectReason::wireName).toList();
 

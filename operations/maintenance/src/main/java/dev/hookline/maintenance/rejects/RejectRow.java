@@ -32,9 +32,12 @@ public record RejectRow(
     return Instant.ofEpochMilli(receivedAtMillis);
   }
 
-  /** Returns its id in commands: {@code partition/offset}. */
+  /**
+   * Returns its id in commands: {@code partition/offset}. If a truncation has removed its record,
+   * the suffix of its topic id follows, as in {@code 3/17@0a1b2c3d}.
+   */
   public String id() {
-    return kafkaPartition + "/" + kafkaOffset;
+    return kafkaPartition + "/" + kafkaOffset + topicId.replaceFirst("[^@]*", "");
   }
 
   /** The event's identity: {@code org:source:eventId}. */

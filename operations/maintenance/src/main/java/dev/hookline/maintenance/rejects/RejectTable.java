@@ -41,7 +41,7 @@ public final class RejectTable {
           content_hash, payload_size, topic_id, payload_expired, count() OVER () AS total
       FROM v_rejected_events
       WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
-          AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset)))
+          AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset, extract(topic_id, '@.*'))))
       ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32}""";
 
   private static final String COUNTED_HASHES =
@@ -50,7 +50,7 @@ public final class RejectTable {
       WHERE (org, source, event_id) IN (
           SELECT org, source, event_id FROM v_rejected_events
           WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
-              AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset)))
+              AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset, extract(topic_id, '@.*'))))
           ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32})""";
   private static final String PAYLOAD =
       """

@@ -103,13 +103,36 @@ class RecoveredTablesIT {
     assertThat(missing(0, 0)).contains(new MissingSpan(at("09:59"), at("12:01")));
   }
 
+  @Test
+  void aTruncationIsMissingAndItsRowsAreNoEarlierTopic() {
+    store("new@truncated", 0, 1, "01:00");
+    assertThat(missing(0, 0, new Truncation(0, 1, at("10:00"), at("11:00"))))
+        .contains(new MissingSpan(at("09:59"), at("11:01")));
+  }
+
+  @Test
+  void afterTheClockWasSetBackTheStartIsUnknown() {
+    assertThat(missing(0, 0, new Truncation(0, 1, at("14:00"), at("12:50"))))
+        .contains(new MissingSpan(Instant.EPOCH, at("14:00")));
+    store("old", 0, 1, "12:40");
+    assertThat(missing(0, 0)).contains(new MissingSpan(Instant.EPOCH, at("13:00")));
+  }
+
+  @Test
+  void theSpanBeginsAtTheLastRecordEvenIfAnEarlierRecordHasALaterTime() {
+    store("new", 0, 2, "11:30");
+    store("new", 0, 3, "10:00");
+    assertThat(missing(5, 0)).contains(new MissingSpan(at("09:59"), at("12:01")));
+  }
+
   /** Compares with the topic "new", whose two partitions begin at these offsets. */
-  private static Optional<MissingSpan> missing(long first, long second) {
+  private static Optional<MissingSpan> missing(long first, long second, Truncation... truncations) {
     OffsetRanges topic =
         new OffsetRanges(
             "new",
             Map.of(0, new OffsetRanges.Range(first, 9), 1, new OffsetRanges.Range(second, 9)));
-    return MissingSpan.find(writer, topic, Map.of(0, at("12:00"), 1, at("12:30")), at("13:00"));
+    Map<Integer, Instant> firstRecords = Map.of(0, at("12:00"), 1, at("12:30"));
+    return MissingSpan.find(writer, topic, firstRecords, List.of(truncations), at("13:00"));
   }
 
   private static void store(String topic, int partition, long offset, String time) {

@@ -1,0 +1,172 @@
+package dev.hookline.maintenance.recovery;
+
+import dev.hookline.audit.TruncatedRows;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.contract.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Records where Kafka's log was truncated, and frees the offsets that the log uses again. The rows
+ * of the lost records get a topic id of their own, which contains {@code @}. So audits, decisions
+ * and replays treat them as rows of an earlier topic. The job must be stopped. Idempotent.
+ */
+final class Truncations {
+
+  /** The number of offsets whose rows are in memory at once. */
+  private static final int PAGE_OFFSETS = 100_000;
+
+  /** The number of rows in one mutation. Their hashes must fit into the statement. */
+  private static final int MAX_ROWS = 5_000;
+
+  /**
+   * The job reads every offset, and only duplicates have no row. So a row that is further beyond
+   * the log's end and all other rows is not the job's, and stays invented.
+   */
+  private static final int MAX_GAP = 100;
+
+  private static final String STORED =
+      """
+      SELECT kafka_offset, received_at FROM normalized_events WHERE ${in_range}
+      UNION ALL
+      SELECT kafka_offset, received_at FROM rejected_events WHERE ${in_range}""";
+
+  private static final String PAGES =
+      "SELECT DISTINCT kafka_offset - kafka_offset % {size:Int64} AS page FROM (${stored}) ORDER BY page";
+
+  /** Without an earlier row, the first lost row has the time. */
+  private static final String RECORD =
+      """
+      INSERT INTO log_truncations
+      SELECT {topic_id:String}, {partition:Int32}, {offset:Int64},
+          argMax(received_at, (kafka_offset < {offset:Int64}, kafka_offset)), {now:DateTime64(3, 'UTC')}
+      FROM (${stored}) WHERE received_at > 0""";
+
+  private static final String RECENT =
+      """
+      SELECT kafka_partition AS partition, min(kafka_offset) AS offset, missing_from AS `from`, max(found_at) AS until
+      FROM log_truncations WHERE found_at > {since:DateTime64(3, 'UTC')}
+      GROUP BY topic_id, kafka_partition, missing_from ORDER BY until, partition""";
+
+  /** Each reject gets its own suffix, because one offset can be lost several times. */
+  private static final String NEW_TOPIC_ID =
+      "concat(topic_id, '@', lower(left(%s, 8)))".formatted(TruncatedRows.HASH_SQL);
+
+  private static final String COPY_DECISIONS =
+      """
+      INSERT INTO reject_decisions
+      SELECT topic, new_topic_id, kafka_partition, kafka_offset, reason, event_id, decision, decided_at
+      FROM reject_decisions JOIN (${rejects}) AS lost USING (${key})""";
+
+  private static final String COPY_REJECTS =
+      """
+      INSERT INTO rejected_events SELECT * EXCEPT (new_topic_id) REPLACE (new_topic_id AS topic_id)
+      FROM (${rejects}) SETTINGS insert_deduplicate = 0""";
+
+  private static final String DECISION_KEY =
+      "topic, topic_id, kafka_partition, kafka_offset, reason, event_id";
+
+  private static final String MARK_EVENTS =
+      """
+      ALTER TABLE normalized_events UPDATE topic_id = concat(topic_id, '@truncated')
+      WHERE ${is_lost} SETTINGS mutations_sync = 2""";
+
+  private final ClickHouseClient writer;
+  private final WebhookLog log;
+  private final Instant now;
+
+  Truncations(ClickHouseClient writer, WebhookLog log, Instant now) {
+    this.writer = writer.withTimeout(Duration.ofHours(12));
+    this.log = log;
+    this.now = now;
+  }
+
+  /**
+   * Compares all rows with the log. Call it before the job's committed offsets are reset.
+   *
+   * @return the truncations that recoveries have found within Kafka's retention
+   */
+  List<Truncation> repair() {
+    // A restore brings back rejects that were moved before. They show no further truncation.
+    moveRejects(
+        "(%s, kafka_offset) IN (SELECT topic_id, kafka_offset FROM %s.rejected_events)"
+            .formatted(NEW_TOPIC_ID, writer.database()));
+    Map<Integer, Long> committed = log.committed();
+    OffsetRanges topic = log.now();
+    for (int partition : topic.ranges().keySet()) {
+      repair(topic, partition, committed.getOrDefault(partition, 0L));
+    }
+    Sql recent = Sql.of(RECENT).bind("since", now.minusMillis(Topics.RETENTION_MS));
+    return writer.list(recent, Truncation.class);
+  }
+
+  private void repair(OffsetRanges topic, int partition, long committed) {
+    Range inLog = topic.ranges().get(partition);
+    Sql stored = stored(topic, partition, new Range(inLog.from(), Long.MAX_VALUE));
+    Sql pages = Sql.of(PAGES).with("stored", stored).bind("size", PAGE_OFFSETS);
+    long readUntil = Math.max(inLog.to(), committed);
+    boolean isRecorded = false;
+    for (long page : writer.list(pages, Long.class)) {
+      Range range = new Range(Math.max(page, inLog.from()), page + PAGE_OFFSETS);
+      List<TruncatedRows.Row> rows = TruncatedRows.find(writer, log, topic, partition, range);
+      int lost = 0;
+      while (lost < rows.size() && rows.get(lost).offset() < readUntil + MAX_GAP) {
+        readUntil = Math.max(readUntil, rows.get(lost++).offset());
+      }
+      if (lost > 0 && !isRecorded) {
+        record(topic, partition, Math.min(rows.get(0).offset(), inLog.to()));
+        isRecorded = true;
+      }
+      for (int from = 0; from < lost; from += MAX_ROWS) {
+        markLost(rows.subList(from, Math.min(lost, from + MAX_ROWS)));
+      }
+    }
+    if (!isRecorded && committed > inLog.to()) {
+      record(topic, partition, inLog.to()); // ClickHouse has lost the rows too
+    }
+  }
+
+  private void record(OffsetRanges topic, int partition, long offset) {
+    writer.execute(
+        Sql.of(RECORD)
+            .with("stored", stored(topic, partition, new Range(0, offset + 1)))
+            .bind("partition", partition)
+            .bind("offset", offset)
+            .bind("now", now));
+  }
+
+  private void markLost(List<TruncatedRows.Row> rows) {
+    List<String> hashes = rows.stream().map(TruncatedRows.Row::hash).toList();
+    String isLost =
+        "kafka_offset >= %d AND %s IN %s"
+            .formatted(rows.get(0).offset(), TruncatedRows.HASH_SQL, Literals.of(hashes));
+    writer.execute(Sql.of(MARK_EVENTS).with("is_lost", isLost));
+    moveRejects(isLost);
+  }
+
+  /** A reject is copied and then deleted, because no mutation can change a column of the key. */
+  private void moveRejects(String isLost) {
+    String rejects =
+        "SELECT *, %s AS new_topic_id FROM %s.rejected_events WHERE %s"
+            .formatted(NEW_TOPIC_ID, writer.database(), isLost);
+    writer.execute(Sql.of(COPY_DECISIONS).with("rejects", rejects).with("key", DECISION_KEY));
+    writer.execute(Sql.of(COPY_REJECTS).with("rejects", rejects));
+    String isDecisionOfLost =
+        "(%s) IN (SELECT %s FROM (%s))".formatted(DECISION_KEY, DECISION_KEY, rejects);
+    Replicas.delete(writer, "reject_decisions", isDecisionOfLost);
+    Replicas.delete(writer, "rejected_events", isLost);
+  }
+
+  private static Sql stored(OffsetRanges topic, int partition, Range range) {
+    OffsetRanges offsets = new OffsetRanges(topic.topicId(), Map.of(partition, range));
+    return Sql.of(STORED).with("in_range", offsets.containsSql()).bindAll(offsets.parameters());
+  }
+}
