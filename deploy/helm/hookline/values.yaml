@@ -127,7 +127,7 @@ cli:
   enabled: true
   # An existing PersistentVolumeClaim for the list of erasures. Without it `hookline erase` refuses to run.
   erasuresClaim: ""
-  # Also those of the migrations. The heap grows up to 3 GiB in a large audit.
+  # Also those of the migrations. The heap grows up to 3 GiB when an audit computes the facts of a large scope.
   resources:
     requests: {cpu: 50m, memory: 256Mi}
     limits: {memory: 3584Mi}

@@ -30,6 +30,8 @@ class TestNamesTest {
         inNoTier.add(name);
       }
     }
-    assertThat(inNoTier).containsExactlyInAnyOrder("KilledServerExperiment", "ReleaseRecorder");
+    assertThat(inNoTier)
+        .containsExactlyInAnyOrder(
+            "KilledServerExperiment", "LargeAuditExperiment", "ReleaseRecorder");
   }
 }
