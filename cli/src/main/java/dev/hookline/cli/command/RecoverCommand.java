@@ -174,8 +174,9 @@ public final class RecoverCommand extends InstallationCommand {
     terminal.print(result.missing().map(RecoverCommand::describe).orElse(NO_GAP));
     if (!result.truncations().isEmpty()) {
       terminal.print(
-          "First empty Redis, or restart the gateways if they have no Redis."
-              + " Otherwise they treat the lost events as duplicates.");
+          "Before the redelivery, empty Redis, or restart the gateways if they have no Redis."
+              + " Otherwise they treat the lost events as duplicates."
+              + " For the local stack, run 'hookline down' and 'hookline up'.");
     }
     terminal.print(
         "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"

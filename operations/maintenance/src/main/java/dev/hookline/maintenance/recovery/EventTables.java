@@ -5,14 +5,10 @@ import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.ObjectTable;
-import java.time.Duration;
 import java.util.List;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
 final class EventTables {
-
-  /** Each statement may read or rewrite the events of years. */
-  private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
 
   private static final String DUPLICATES =
       """
@@ -39,7 +35,7 @@ final class EventTables {
   private final ClickHouseClient writer;
 
   EventTables(ClickHouseClient writer) {
-    this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
+    this.writer = writer;
   }
 
   /** Merges the partitions that hold an event twice, and returns how many rows that removed. */

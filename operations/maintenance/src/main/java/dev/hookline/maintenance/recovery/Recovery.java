@@ -44,6 +44,9 @@ public final class Recovery {
 
   private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(10);
 
+  /** Some statements read all payloads. */
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
+
   private final Connections connections;
   private final ClickHouseClient writer;
   private final Erasures erasures;
@@ -67,7 +70,7 @@ public final class Recovery {
       Duration timeout,
       Consumer<String> progress) {
     this.connections = connections;
-    this.writer = writer;
+    this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
     this.erasures = erasures;
     this.job = job;
     this.timeout = timeout;
@@ -153,7 +156,9 @@ public final class Recovery {
 
   private AuditReport audit() throws InterruptedException {
     Consumer<String> steps = step -> progress.accept("audit: " + step);
-    AuditReport report = new Audit(connections, Optional.empty(), AUDIT_TIMEOUT, steps).run();
+    // The server ends a query of the auditor after 10 minutes.
+    Connections asWriter = new Connections(connections.kafka(), connections.flink(), writer);
+    AuditReport report = new Audit(asWriter, Optional.empty(), AUDIT_TIMEOUT, steps).run();
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);
     return report;
   }

@@ -9,7 +9,6 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.Topics;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +83,7 @@ final class Truncations {
   private final Instant now;
 
   Truncations(ClickHouseClient writer, WebhookLog log, Instant now) {
-    this.writer = writer.withTimeout(Duration.ofHours(12));
+    this.writer = writer;
     this.log = log;
     this.now = now;
   }
