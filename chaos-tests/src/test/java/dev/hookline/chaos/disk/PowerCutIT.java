@@ -1,10 +1,10 @@
 package dev.hookline.chaos.disk;
 
-import dev.hookline.chaos.tables.MergeBlocker;
 import static dev.hookline.chaos.stack.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
