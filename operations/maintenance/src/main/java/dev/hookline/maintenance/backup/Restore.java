@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.schema.Migration;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -135,10 +136,12 @@ final class Restore {
   }
 
   private void requireNoNewerSchema() {
+    List<Integer> optional =
+        Migration.all().stream().filter(Migration::isOptional).map(Migration::version).toList();
     List<String> unknown =
         execute(
-            "SELECT DISTINCT name FROM %s WHERE version NOT IN (SELECT version FROM schema_migrations)"
-                .formatted(staged));
+            "SELECT DISTINCT name FROM %s WHERE version NOT IN (SELECT version FROM schema_migrations) AND NOT has(%s, version)"
+                .formatted(staged, optional));
     if (!unknown.isEmpty()) {
       staging.dropAll();
       throw HooklineException.error(

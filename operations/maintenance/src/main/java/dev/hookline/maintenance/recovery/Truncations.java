@@ -41,12 +41,13 @@ final class Truncations {
   private static final String PAGES =
       "SELECT DISTINCT kafka_offset - kafka_offset % {size:Int64} AS page FROM (${stored}) ORDER BY page";
 
-  /** Without an earlier row, the first lost row has the time. */
+  /** The row before the first lost row may be new, if only duplicates were lost at its offset. */
   private static final String RECORD =
       """
       INSERT INTO log_truncations
       SELECT {topic_id:String}, {partition:Int32}, {offset:Int64},
-          argMax(received_at, (kafka_offset < {offset:Int64}, kafka_offset)), {now:DateTime64(3, 'UTC')}
+          least(argMax(received_at, (kafka_offset < {offset:Int64}, kafka_offset)), {first_lost:DateTime64(3, 'UTC')}),
+          {now:DateTime64(3, 'UTC')}
       FROM (${stored}) WHERE received_at > 0""";
 
   private static final String RECENT =
@@ -121,7 +122,13 @@ final class Truncations {
         readUntil = Math.max(readUntil, rows.get(lost++).offset());
       }
       if (lost > 0 && !isRecorded) {
-        record(topic, partition, Math.min(rows.get(0).offset(), inLog.to()));
+        Instant firstLost =
+            rows.stream()
+                .map(TruncatedRows.Row::receivedAt)
+                .filter(Instant.EPOCH::isBefore)
+                .findFirst()
+                .orElse(now);
+        record(topic, partition, Math.min(rows.get(0).offset(), inLog.to()), firstLost);
         isRecorded = true;
       }
       for (int from = 0; from < lost; from += MAX_ROWS) {
@@ -129,16 +136,17 @@ final class Truncations {
       }
     }
     if (!isRecorded && committed > inLog.to()) {
-      record(topic, partition, inLog.to()); // ClickHouse has lost the rows too
+      record(topic, partition, inLog.to(), now); // ClickHouse has lost the rows too
     }
   }
 
-  private void record(OffsetRanges topic, int partition, long offset) {
+  private void record(OffsetRanges topic, int partition, long offset, Instant firstLost) {
     writer.execute(
         Sql.of(RECORD)
             .with("stored", stored(topic, partition, new Range(0, offset + 1)))
             .bind("partition", partition)
             .bind("offset", offset)
+            .bind("first_lost", firstLost)
             .bind("now", now));
   }
 

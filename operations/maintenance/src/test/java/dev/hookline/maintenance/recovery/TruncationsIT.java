@@ -32,7 +32,9 @@ class TruncationsIT extends AuditedLog {
     storeEvent("forged-beyond-the-log", 999, "11:00");
 
     for (int run = 0; run < 2; run++) {
-      assertThat(repair()).containsExactly(new Truncation(0, 2, RECEIVED, NOW));
+      // The span starts with the first lost row, because the row before it is newer.
+      Instant from = Instant.parse("2024-05-01T11:00:00Z");
+      assertThat(repair()).containsExactly(new Truncation(0, 2, from, NOW));
     }
     storeEvent("forged-later", 3, "11:00");
 
