@@ -49,7 +49,7 @@ final class SyncProbe {
         return Optional.empty();
       }
       return Optional.of(
-          "a power cut can lose acknowledged events: the topic %s has one replica, and lacks flush.messages=1; run 'hookline migrate' without HOOKLINE_SYNC=false"
+          "a power cut can lose acknowledged events: the topic %s has one replica, and lacks flush.messages=1; without HOOKLINE_SYNC=false, run 'hookline migrate', or restart the local stack"
               .formatted(Topics.WEBHOOK_EVENTS));
     } catch (HooklineException e) {
       return Optional.empty();

@@ -6,11 +6,13 @@ import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Health;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Asks each process of a running stack whether it works. The state file cannot tell: a process may
@@ -30,7 +32,8 @@ record ProcessCheck(Installation installation, Status status) {
             installation.auditor().withTimeout(Duration.ofSeconds(10)),
             Optional.empty());
     ProcessCheck check = new ProcessCheck(installation, reader.read());
-    return state.processes().stream()
+    LocalProcess supervisor = new LocalProcess("supervisor", "up", state.supervisor().pid());
+    return Stream.concat(Stream.of(supervisor), state.processes().stream())
         .flatMap(
             process ->
                 check.problem(process).map(why -> process.name() + " (" + why + ")").stream())
@@ -41,15 +44,19 @@ record ProcessCheck(Installation installation, Status status) {
     if (!process.state().equals("up")) {
       return Optional.of(process.state());
     }
-    if (ProcessHandle.of(process.pid()).isEmpty()) {
+    if (ProcessRef.of(process.pid()).isEmpty()) {
       return Optional.of("dead");
+    }
+    if (ProcessRef.isSuspended(process.pid())) {
+      return Optional.of("suspended");
     }
     return health(process.name()).filter(health -> !health.isUp()).map(Health::problem);
   }
 
-  /** Returns empty if the health is unknown, because the gateway does not report it. */
+  /** Returns empty if the health is unknown. */
   private Optional<Health> health(String process) {
     return switch (process.replaceFirst("-\\d+$", "")) {
+      case "supervisor" -> Optional.empty();
       case "console" -> installation.console().map(url -> Health.ofHttp(url, "/readyz"));
       // Not /readyz, which also fails if a task has an expired token.
       case "worker" -> installation.worker().map(url -> Health.ofHttp(url, "/livez"));

@@ -19,13 +19,21 @@ public record ProcessRef(long pid, long startTicks) {
 
   /** The running process with this id; empty when there is none, or only a zombie. */
   public static Optional<ProcessRef> of(long pid) {
+    return readStat(pid)
+        .filter(fields -> !fields[STATE_FIELD].equals("Z"))
+        .map(fields -> new ProcessRef(pid, Long.parseLong(fields[START_FIELD])));
+  }
+
+  /** Whether a signal such as SIGSTOP has suspended the process with this id. */
+  public static boolean isSuspended(long pid) {
+    return readStat(pid).filter(fields -> fields[STATE_FIELD].equals("T")).isPresent();
+  }
+
+  private static Optional<String[]> readStat(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
       // The second field is the program's name in parentheses, which may contain spaces.
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      return fields[STATE_FIELD].equals("Z")
-          ? Optional.empty()
-          : Optional.of(new ProcessRef(pid, Long.parseLong(fields[START_FIELD])));
+      return Optional.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
     } catch (IOException e) {
       return Optional.empty();
     }

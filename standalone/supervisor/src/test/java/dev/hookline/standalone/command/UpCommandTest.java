@@ -1,6 +1,7 @@
 package dev.hookline.standalone.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -20,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +138,18 @@ class UpCommandTest {
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
     assertThat(run.err()).contains("not up: console (dead)", "free space");
+  }
+
+  @Test
+  void aSuspendedProcessIsNotUpEvenIfNoOtherProcessHasNoticed() throws Exception {
+    Process suspended = new ProcessBuilder("sh", "-c", "kill -STOP $$").start();
+    try {
+      await().atMost(Duration.ofMinutes(1)).until(() -> ProcessRef.isSuspended(suspended.pid()));
+      writeState("", "redis", suspended.pid());
+      assertThat(CommandRun.of(home, "up").err()).contains("not up: redis (suspended)");
+    } finally {
+      suspended.destroyForcibly();
+    }
   }
 
   @ParameterizedTest
