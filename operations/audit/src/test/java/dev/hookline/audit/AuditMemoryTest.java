@@ -14,8 +14,11 @@ import dev.hookline.standalone.servers.process.Jvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +61,15 @@ class AuditMemoryTest {
             "-XX:-UsePerfData",
             "-Djava.io.tmpdir=" + directory,
             "-cp",
-            System.getProperty("java.class.path"),
+            ownClassesFirst(),
             Child.class.getName()));
+  }
+
+  /** Each jar that the JVM searches in vain keeps its index in the heap. */
+  private static String ownClassesFirst() {
+    return Stream.of(System.getProperty("java.class.path").split(":", -1))
+        .sorted(Comparator.comparing(entry -> !entry.contains("/target/")))
+        .collect(Collectors.joining(":"));
   }
 
   /** A quarter each is stored, rejected, lost beside an invented row, and one redelivered event. */
