@@ -73,7 +73,7 @@ final class PasswordCheck {
     }
     throw new UnauthorizedResponse(
         "Give the console's password, with any user name or as a bearer token."
-            + " If the console has a read token, /api/v1 needs that token instead."
+            + " If the console has a read token, /api/v1 needs that token instead. /metrics also takes the metrics token."
             + " For the local stack, 'hookline up' prints an address that signs you in.");
   }
 

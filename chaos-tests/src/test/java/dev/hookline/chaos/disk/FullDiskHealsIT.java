@@ -41,7 +41,8 @@ class FullDiskHealsIT {
               });
       CommandRun whileFull = stack.up.run("up");
       assertThat(whileFull.exitCode()).as("%s", whileFull).isEqualTo(ExitCode.CHECK_FAILED);
-      assertThat(whileFull.err()).contains("kafka", "clickhouse", "free space");
+      assertThat(whileFull.err()).contains("kafka", "clickhouse", "is full");
+      assertThat(stack.up.run("status").out()).contains("is full");
 
       stack.disk.empty();
 

@@ -52,6 +52,7 @@ public final class StatusCommand extends InstallationCommand {
     try (Progress progress = terminal.progress("checking")) {
       progress.setStep("all components");
       Status status = installation.status();
+      local.flatMap(LocalInstallation::fullDisk).ifPresent(status::addWarning);
       report =
           new StatusReport(
               installation,

@@ -45,6 +45,11 @@ public final class Status {
     figures.put(figure, Math.max(0, duration.toMillis()) / 1000.0);
   }
 
+  /** Adds a problem that no component can report. */
+  public void addWarning(String warning) {
+    warnings.add(warning);
+  }
+
   /** Returns each component's health. A component is missing if nothing is known about it. */
   public Map<Component, Health> components() {
     return components;

@@ -4,6 +4,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.maintenance.recovery.JobControl;
+import dev.hookline.standalone.supervisor.FullDiskGuard;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackState;
@@ -32,6 +33,10 @@ public final class StandalonePlugin implements CliPlugin {
         .filter(StackState::supervised)
         .map(
             up ->
-                new LocalInstallation(home.installationFile(), up.phase().label(), up.processes()));
+                new LocalInstallation(
+                    home.installationFile(),
+                    up.phase().label(),
+                    up.processes(),
+                    new FullDiskGuard(home.directory()).problem()));
   }
 }

@@ -12,6 +12,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
+import dev.hookline.standalone.supervisor.FullDiskGuard;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackSettings;
@@ -126,9 +127,11 @@ public final class UpCommand implements Callable<Integer> {
   private static void requireAnswers(StackState state, Installation installation, Home home) {
     List<String> problems = ProcessCheck.problems(state, installation);
     if (!problems.isEmpty()) {
+      String advice =
+          new FullDiskGuard(home.directory()).problem().orElse("read " + home.supervisorLog());
       throw HooklineException.checkFailed(
-          "these processes are not up: %s. The supervisor restarts dead processes, except during 'hookline recover' and on a full disk. Check the free space in %s, and read %s"
-              .formatted(String.join(", ", problems), home.directory(), home.supervisorLog()));
+          "these processes are not up: %s. The supervisor restarts dead processes by itself; %s"
+              .formatted(String.join(", ", problems), advice));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.hookline.standalone.supervisor;
 
-import dev.hookline.clients.HooklineException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Keeps ClickHouse and Flink stopped while the home's disk is full.
@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * sources for only 8 minutes. If the part came from an insert, the restored job sends the block
  * again, unless a later checkpoint has completed. So both must stop at once.
  */
-record FullDiskGuard(Path home) {
+public record FullDiskGuard(Path home) {
   private static final long MIN_FREE_MIB = 64;
 
   /** Whether the supervisor must keep the process of this name stopped. */
@@ -19,13 +19,13 @@ record FullDiskGuard(Path home) {
     return (process.equals("clickhouse") || LocalJob.isFlink(process)) && isFull();
   }
 
-  /** Fails a start that could not write its files. */
-  void requireSpace() {
-    if (isFull()) {
-      throw HooklineException.error(
-          "the disk of %s has less than %d MiB free: free at least 1 GiB, and start again"
-              .formatted(home, MIN_FREE_MIB));
-    }
+  /** Returns the problem and its remedy, if the disk is full. */
+  public Optional<String> problem() {
+    return isFull()
+        ? Optional.of(
+            "the disk of %s is full, with less than %d MiB free: free at least 1 GiB"
+                .formatted(home, MIN_FREE_MIB))
+        : Optional.empty();
   }
 
   private boolean isFull() {

@@ -115,7 +115,10 @@ public final class StackSettings {
       }
     }
     new DataDirectory(context.home()).makePrivate();
-    new FullDiskGuard(context.home()).requireSpace();
+    Optional<String> fullDisk = new FullDiskGuard(context.home()).problem();
+    if (fullDisk.isPresent()) {
+      throw HooklineException.error(fullDisk.get() + ", and start again");
+    }
     return settings;
   }
 

@@ -137,7 +137,7 @@ class UpCommandTest {
     CommandRun run = CommandRun.of(home, "up");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
-    assertThat(run.err()).contains("not up: console (dead)", "free space");
+    assertThat(run.err()).contains("not up: console (dead)", "supervisor.log");
   }
 
   @Test

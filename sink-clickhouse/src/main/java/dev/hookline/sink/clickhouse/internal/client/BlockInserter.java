@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
+  private static final int NOT_ENOUGH_SPACE = 243;
   private static final int MAX_ERROR_CHARS = 1500;
 
   /**
@@ -130,7 +131,9 @@ public final class BlockInserter implements AutoCloseable {
    */
   private String describe(SealedBlock block, Failed failed, String reason) {
     String fix;
-    if (isSkippable(failed)) {
+    if (failed.code() == NOT_ENOUGH_SPACE) {
+      fix = "free space on ClickHouse's disk, and the rows are written";
+    } else if (isSkippable(failed)) {
       fix =
           "fix the table, its views or the server's limits, and the rows are written; or, "
               + rejectedBlocks.howToSkip();

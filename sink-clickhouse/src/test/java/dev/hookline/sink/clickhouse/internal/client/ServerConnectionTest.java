@@ -231,6 +231,15 @@ class ServerConnectionTest {
   }
 
   @Test
+  void aFullDiskIsNoReasonToSkipABlock() {
+    server.then(StubServer.failure(500, 243));
+
+    assertThatThrownBy(() -> inserter(Duration.ZERO, TimeSource.SYSTEM).insert(block))
+        .hasMessageEndingWith(
+            "What to do: free space on ClickHouse's disk, and the rows are written");
+  }
+
+  @Test
   void failsFastWhenTheServerRejectsTheData() {
     server.then(StubServer.failure(400, 117));
 
