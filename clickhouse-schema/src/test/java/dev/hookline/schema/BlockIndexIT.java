@@ -37,17 +37,17 @@ class BlockIndexIT {
   @CsvSource({
     "normalized_events, event_id",
     "employee_metrics_hourly, person_id",
-    "rejected_events, event_id",
+    "rejected_events, kafka_offset",
     "events_by_hour, event_type"
   })
-  void readsFewGranulesToFindABlock(String table, String textColumn) {
+  void readsFewGranulesToFindABlock(String table, String keyColumn) {
     // one granule for each block
     database.run(
         """
         INSERT INTO DB.%s (%s, ingest_block) SETTINGS async_insert = 0, optimize_on_insert = 0
         SELECT leftPad(toString(number), 9, '0'), toUUID(concat('018bcfe5-6800-7abc-8def-', leftPad(toString(intDiv(number, %d)), 12, '0')))
         FROM numbers(%d)"""
-            .formatted(table, textColumn, GRANULE_ROWS, GRANULE_ROWS * BLOCKS));
+            .formatted(table, keyColumn, GRANULE_ROWS, GRANULE_ROWS * BLOCKS));
 
     String plan =
         String.join(
