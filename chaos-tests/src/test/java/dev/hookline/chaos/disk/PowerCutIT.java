@@ -70,7 +70,8 @@ class PowerCutIT {
         .execute(Sql.of("DROP DATABASE hookline SYNC"));
     stack.startTraffic();
     String[] recover = {"recover", "--backup", "latest", "--yes"};
-    freezeWhen("SELECT count() FROM normalized_events", recover);
+    // Until the recovery stops it, the job writes newer rows.
+    freezeWhen("SELECT count() FROM normalized_events WHERE kafka_offset = 0", recover);
 
     cutPower(/* partlyWrittenBack= */ true);
     stack.start("a recovery was interrupted: run 'hookline recover' again");
