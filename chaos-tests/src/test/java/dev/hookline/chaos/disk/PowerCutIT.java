@@ -87,13 +87,12 @@ class PowerCutIT {
     List<String> eventsBefore = stack.up.rows(events);
     String mentions =
         "SELECT count() FROM normalized_events WHERE payload ILIKE '%" + PERSON + "%'";
-    assertThat(number(mentions)).isPositive();
+    long mentionsBefore = number(mentions);
+    assertThat(mentionsBefore).isPositive();
     stack.writer().execute(Sql.of("TRUNCATE TABLE pull_requests"));
     freezeWhen("SELECT count() FROM pull_requests", "rebuild");
     String[] erase = {"erase", PERSON, "--everywhere", PERSON, "--yes"};
-    freezeWhen(
-        "SELECT count() FROM system.parts WHERE match(table, '^erase_') AND NOT match(table, 'values$')",
-        erase);
+    freezeWhen("SELECT %d - (%s)".formatted(mentionsBefore, mentions), erase);
 
     cutPower(/* partlyWrittenBack= */ true);
     stack.start("");
