@@ -18,7 +18,7 @@ clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
-# where the page System gets its figures
+# where the page Pipeline gets its figures
 admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"

@@ -51,7 +51,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The job lags, or the worker does not update the facts.
-          runbook: The page System says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
+          runbook: The page Pipeline says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
 
       - alert: HooklineEventsMissing
         expr: hookline_pipeline_audit_lost > 0
@@ -100,4 +100,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Messages of {{ or $labels.destination $labels.rule }} are not sent."
-          runbook: The page System shows why. Fix the destination or the rule, then run 'hookline outbox retry'.
+          runbook: The page Pipeline shows why. Fix the destination or the rule, then run 'hookline outbox retry'.

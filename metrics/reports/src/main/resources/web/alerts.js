@@ -1,4 +1,4 @@
-// The alerts on the page System: the latest outbox messages, their destinations and the rules.
+// The alerts on the page Pipeline: the latest outbox messages, their destinations and the rules.
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
 import { capitalized, element, folded, replaceIfChanged } from "./dom.js";
@@ -141,9 +141,9 @@ function show(response) {
   cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));
 }
 
-/** Keeps the cards up to date while the page System is open. */
+/** Keeps the cards up to date while the page Pipeline is open. */
 export const watchAlerts = poller(async (isOutdated) => {
-  if (parameter("page") !== "system") return null;
+  if (parameter("page") !== "pipeline") return null;
   const response = await get("alerts").catch((error) => ({ problem: error.message }));
   if (!isOutdated()) show(response);
   return REFRESH_MS;

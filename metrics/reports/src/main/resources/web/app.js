@@ -17,8 +17,8 @@ const NO_DATA_YET =
   "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
 /** How many cards fill the first screen. The next card must be wide, or it would change the last row. */
 const FIRST_SCREEN = { delivery: 6 };
-/** Former pages, which are now parts of System. */
-const MOVED = ["data", "alerts", "pipeline"];
+/** Former pages, which are now parts of Pipeline. */
+const MOVED = ["data", "alerts", "system"];
 const SCOPE_FILTERS = [
   { name: "team", sqlName: "team", plural: "teams" },
   { name: "repo", sqlName: "repo_id", plural: "repositories" },
@@ -82,7 +82,7 @@ async function showNavigation() {
     tab.href = link({ page: tab.dataset.page });
     tab.ariaCurrent = tab.dataset.page === page ? "page" : null;
   }
-  document.getElementById("completeness").href = link({ page: "system" });
+  document.getElementById("completeness").href = link({ page: "pipeline" });
   main.classList.toggle("unfiltered", TRACE_PAGES.includes(page));
   if (shownUrl !== requestedUrl) showTitle(isPage(page) ? pageTitle(page) : "No such page");
 }
@@ -215,14 +215,14 @@ function showCard(response) {
 function showMessage(page, text) {
   shownUrl = null;
   setText(scope, "");
-  const kept = page === "system" ? [pipelineCard, alertCards] : [];
+  const kept = page === "pipeline" ? [pipelineCard, alertCards] : [];
   [...content.children].filter((card) => !kept.includes(card)).forEach((card) => card.remove());
   content.append(...kept.filter((card) => !card.isConnected));
   if (text) content.append(element("p", { class: "card wide empty" }, text));
 }
 
 function route() {
-  if (MOVED.includes(parameter("page"))) setParameter("page", "system");
+  if (MOVED.includes(parameter("page"))) setParameter("page", "pipeline");
   if (requestedUrl !== link()) {
     requestedUrl = link();
     main.ariaBusy = true;

@@ -104,11 +104,11 @@ function show(status) {
 }
 
 export const watchPipeline = poller(async (isOutdated) => {
-  // System is about all organisations.
-  const org = parameter("page") === "system" ? "" : parameter("org");
+  // The page Pipeline is about all organisations.
+  const org = parameter("page") === "pipeline" ? "" : parameter("org");
   const status = await get("pipeline", { org }, TIMEOUT_MS).catch((error) => ({
     completeness: { level: "bad", title: "No connection", reason: error.message },
   }));
   if (!isOutdated()) show(status);
-  return parameter("page") === "system" ? 1_500 : 5_000;
+  return parameter("page") === "pipeline" ? 1_500 : 5_000;
 });

@@ -142,7 +142,7 @@ class ConsoleServerIT {
       assertThat(browser.strings("[...document.links].map(link => link.href)"))
           .isNotEmpty()
           .noneMatch(link -> link.contains("sixteen"));
-      browser.open("http://127.0.0.1:" + port + "/?page=system");
+      browser.open("http://127.0.0.1:" + port + "/?page=pipeline");
       assertThat(browser.takeErrors()).isEmpty();
     }
   }

@@ -166,28 +166,28 @@ class WebPageIT {
   }
 
   @Test
-  void aFormerPageLeadsToSystem() {
+  void aFormerPageLeadsToPipeline() {
     console.open("page=data&team=shop");
 
-    assertThat(browser.texts("nav [aria-current]")).containsExactly("System");
-    assertThat(browser.evaluate("location.search").asText()).startsWith("?page=system&team=shop");
+    assertThat(browser.texts("nav [aria-current]")).containsExactly("Pipeline");
+    assertThat(browser.evaluate("location.search").asText()).startsWith("?page=pipeline&team=shop");
     assertThat(browser.texts("#pipeline, #alerts, #panel-event-types")).hasSize(3);
-    for (String page : List.of("alerts", "pipeline")) {
+    for (String page : List.of("alerts", "system")) {
       browser.evaluate(
           "import('./url.js').then(url => url.navigate(url.link({ page: '%s' })))".formatted(page));
-      assertThat(browser.evaluate("location.search").asText()).startsWith("?page=system&");
+      assertThat(browser.evaluate("location.search").asText()).startsWith("?page=pipeline&");
     }
   }
 
   @Test
-  void systemShowsAlertsWithoutDataAndTheirTextsOnlyWithPeople() throws IOException {
-    console.open("page=system&org=nobody");
+  void pipelineShowsAlertsWithoutDataAndTheirTextsOnlyWithPeople() throws IOException {
+    console.open("page=pipeline&org=nobody");
     browser.awaitText("#alerts", HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();
     assertThat(console.download("#alerts .csv", "hookline-last-alerts.csv"))
         .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
 
-    console.open("page=system&org=a-new", PeopleVisibility.HIDDEN);
+    console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
     browser.awaitText("#alerts", "The text is hidden");
     assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
     console.assertAccessibleInBothThemes();
@@ -277,7 +277,7 @@ class WebPageIT {
   void withoutClickHouseThePageSaysSoAndRecovers() {
     try (FaultyProxy proxy = FaultyProxy.to(URI.create(SERVERS.clickHouse().httpUrl()).getPort())) {
       int port = console.startConsole(proxy.httpUrl(), PeopleVisibility.VISIBLE);
-      browser.open("http://127.0.0.1:" + port + "/?page=system");
+      browser.open("http://127.0.0.1:" + port + "/?page=pipeline");
       proxy.cut();
       browser.awaitText("[data-component=clickhouse]", "Down");
       browser.awaitText("#alerts", "review-waiting");

@@ -161,7 +161,7 @@ class ImportedNumbersIT {
     Instant from = Instant.ofEpochSecond(Long.parseLong(start));
     assertThat(from).isBefore(END.minus(SPAN.dividedBy(2)));
     assertThat(Panels.all().values())
-        .filteredOn(panel -> !panel.page().equals("system"))
+        .filteredOn(panel -> !panel.page().equals("pipeline"))
         .allSatisfy(
             panel ->
                 assertThat(texts(reader, panel, "imported", from))

@@ -242,7 +242,7 @@ class PanelsIT {
     "ci-summary, 3, queue-time, median_seconds",
     "issue-summary, 0, issues, created",
     "issue-summary, 2, issue-lead-time, median_seconds",
-    "system-summary, 0, events, events"
+    "pipeline-summary, 0, events, events"
   })
   void theTrendOfAHeadlineIsTheChartBelowIt(String summary, int row, String chart, String series) {
     PanelFilter filter = filter("acme", "team", "shop", "tz", "Asia/Kolkata", "period", "day");
@@ -280,12 +280,12 @@ class PanelsIT {
   }
 
   @Test
-  void theServiceFiltersEverythingButTheSystemPage() {
+  void theServiceFiltersEverythingButThePipelinePage() {
     String service = rows("services", filter("acme")).get(0).get("service").text();
     assertThat(Panels.all().values())
         .filteredOn(panel -> !panel.parameters().contains("service"))
         .extracting(Panel::page)
-        .containsOnly("system");
+        .containsOnly("pipeline");
     assertThat(Panels.explanations().values())
         .filteredOn(explanation -> !explanation.parameters().contains("service"))
         .extracting(Explanation::metric)

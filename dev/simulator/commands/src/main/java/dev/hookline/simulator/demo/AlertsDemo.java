@@ -87,7 +87,7 @@ public final class AlertsDemo implements AutoCloseable {
     variables.put(StackSettings.WITH, StackSettings.OUTBOX);
     variables.put("HOOKLINE_ALERT_URL", receiver.url());
     variables.put("HOOKLINE_ALERT_NETWORK", "private");
-    // The page System shows the texts of alerts only if people are visible.
+    // The page Pipeline shows the texts of alerts only if people are visible.
     variables.putIfAbsent("HOOKLINE_PEOPLE", "visible");
     // A short timeout gives a short lease.
     variables.put("HOOKLINE_ALERT_TIMEOUT", "4s");

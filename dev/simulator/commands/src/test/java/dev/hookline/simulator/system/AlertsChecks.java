@@ -79,7 +79,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     if (Browser.isInstalled()) {
       try (Browser browser = new Browser()) {
         browser.open("http://hookline:%s@%s/sign-in".formatted(password, console.getAuthority()));
-        browser.open(console + "/?page=system");
+        browser.open(console + "/?page=pipeline");
         browser.awaitText("#alerts", TEXT);
         browser.awaitText("#alerts", "confirmed: HTTP 200");
         assertThat(browser.takeErrors()).isEmpty();

@@ -31,7 +31,7 @@ abstract class PipelinePageChecks {
   @Test
   void thePageShowsAllFigures() throws IOException {
     try (Browser browser = new Browser()) {
-      browser.open(installation.console().orElseThrow() + "/?page=system");
+      browser.open(installation.console().orElseThrow() + "/?page=pipeline");
 
       browser.awaitText("#completeness", "All accepted events counted");
       browser.awaitText("[data-figure=rows]", Integer.toString(DemoIT.EVENTS));
