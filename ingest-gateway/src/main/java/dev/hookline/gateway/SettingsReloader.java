@@ -140,6 +140,7 @@ final class SettingsReloader implements AutoCloseable {
             .put("loaded_at", current.loadedAt().toString())
             .put("rejected", current.error().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
+    json.set("refusals", organisations.describeRefusals());
     return json.set("secrets", organisations.describeSecrets(clock.instant()));
   }
 

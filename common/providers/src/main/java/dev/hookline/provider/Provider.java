@@ -19,6 +19,12 @@ import java.util.Optional;
  * the same identity and the same values.
  */
 public interface Provider {
+
+  /**
+   * Ends each error about a signed timestamp that is too far off. The gateway counts these apart.
+   */
+  String CHECK_CLOCKS = "; check both clocks";
+
   /**
    * Returns the name used in URLs, settings, identities and the column {@code source}. It must
    * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.

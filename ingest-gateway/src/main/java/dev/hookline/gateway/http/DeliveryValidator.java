@@ -65,7 +65,13 @@ final class DeliveryValidator {
     return provider
         .get()
         .validateSignatureHeaders(headers, receivedAt)
-        .map(error -> WebhookResponse.problem(Problem.INVALID_SIGNATURE, error));
+        .map(error -> WebhookResponse.problem(signatureProblem(error), error));
+  }
+
+  private static Problem signatureProblem(String error) {
+    return error.endsWith(Provider.CHECK_CLOCKS)
+        ? Problem.STALE_SIGNATURE
+        : Problem.MISSING_SIGNATURE;
   }
 
   /** Returns the maximum size of a body for a configured URL. */

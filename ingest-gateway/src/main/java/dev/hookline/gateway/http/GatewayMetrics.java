@@ -30,6 +30,7 @@ public final class GatewayMetrics {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  final Refusals refusals = new Refusals(registry);
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
   private final MultiGauge secretMatches =
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
@@ -104,7 +105,6 @@ public final class GatewayMetrics {
   }
 
   void recordResponse(String source, WebhookResponse response, Duration latency) {
-
     Timer.builder(PREFIX + "responses")
         .description("responses to deliveries, with their latency")
         .tag("source", source)

@@ -10,7 +10,6 @@ import dev.hookline.server.HttpServers;
 import dev.hookline.server.StartException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
-import io.javalin.http.Context;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -108,20 +107,15 @@ public final class GatewayServer implements AutoCloseable {
     javalin.routes.error(
         404,
         context ->
-            problem(
+            endpoint.handleUnrouted(
                 context,
                 Problem.NOT_FOUND,
                 "send to /webhooks/{source}/{org}, /api/{org}/deployments or /api/{org}/incidents"));
     javalin.routes.error(
-        405, context -> problem(context, Problem.METHOD_NOT_ALLOWED, "send webhooks with POST"));
-  }
-
-  private static void problem(Context context, Problem problem, String detail) {
-    if (!"application/problem+json".equals(context.res().getContentType())) {
-      WebhookResponse response = WebhookResponse.problem(problem, detail);
-      context.contentType(response.contentType()).result(response.json());
-      context.header("Connection", "close");
-    }
+        405,
+        context ->
+            endpoint.handleUnrouted(
+                context, Problem.METHOD_NOT_ALLOWED, "send webhooks with POST"));
   }
 
   /**

@@ -55,6 +55,7 @@ public final class OrganisationRegistry {
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
     entries = next;
     metrics.registerSecrets(allSecrets());
+    metrics.refusals.retain(this::accepts);
   }
 
   private Entry entry(String org, OrganisationConfig settings) {
@@ -111,6 +112,7 @@ public final class OrganisationRegistry {
       if (usage.secret().isValidAt(delivery.receivedAt())
           && provider.verifySignature(delivery, List.of(usage.secret().value()))) {
         usage.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
+        metrics.refusals.recordValidSignature(delivery.org(), delivery.source());
         signed = true;
       }
     }
@@ -120,6 +122,11 @@ public final class OrganisationRegistry {
   /** Applies the rate limit. Returns the time to wait if it is exceeded. */
   Optional<Duration> takeToken(String org) {
     return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket).flatMap(TokenBucket::take);
+  }
+
+  /** Describes the refused deliveries since the gateway started. */
+  public ArrayNode describeRefusals() {
+    return metrics.refusals.describe();
   }
 
   /** Describes each secret, without its value. */

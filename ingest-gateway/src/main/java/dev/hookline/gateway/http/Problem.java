@@ -1,12 +1,14 @@
 package dev.hookline.gateway.http;
 
-/** Why a delivery is not accepted. Each constant is a problem type of the responses (RFC 9457). */
+/** Why a delivery is not accepted. The responses describe it as in RFC 9457. */
 enum Problem {
   MALFORMED_BODY(400, "malformed-body", "The body cannot be read"),
   UNIDENTIFIED(400, "unidentified", "The delivery does not identify its event"),
   INVALID_REPORT(400, "invalid-report", "The report is not valid"),
   INTERRUPTED(400, "interrupted", "The body ended too early"),
-  INVALID_SIGNATURE(401, "signature", "The signature is missing or wrong"),
+  MISSING_SIGNATURE(401, "signature-missing", "The signature is missing or malformed"),
+  STALE_SIGNATURE(401, "signature-timestamp", "The signature's timestamp is too old or too new"),
+  INVALID_SIGNATURE(401, "signature-mismatch", "The signature matches no secret"),
   NOT_FOUND(404, "not-found", "The URL does not exist"),
   METHOD_NOT_ALLOWED(405, "method", "The method is not POST"),
   SLOW_BODY(408, "slow-body", "The body took too long"),
@@ -33,12 +35,12 @@ enum Problem {
     return status;
   }
 
-  /** The URI of the problem type. */
+  /** The URI of the problem type. All 401s share one type. */
   String type() {
-    return PREFIX + name;
+    return PREFIX + (status == 401 ? "signature" : name);
   }
 
-  /** Returns the metric label. */
+  /** Returns the metric label, which is also the reason of a refusal. */
   String label() {
     return name;
   }

@@ -69,6 +69,18 @@ final class WebhookEndpoint {
                 .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
   }
 
+  /** Responds to a request that matches no route. Only a POST is a delivery: probes use GET. */
+  void handleUnrouted(Context context, Problem problem, String detail) {
+    if (!"application/problem+json".equals(context.res().getContentType())) {
+      WebhookResponse response = WebhookResponse.problem(problem, detail);
+      context.contentType(response.contentType()).result(response.json());
+      context.header("Connection", "close");
+      if (context.req().getMethod().equals("POST")) {
+        metrics.refusals.record("", "", response, clock.instant());
+      }
+    }
+  }
+
   /**
    * Reads and handles a request. With invalid headers it takes no permit, and so evicts nothing.
    */
@@ -157,6 +169,9 @@ final class WebhookEndpoint {
     Optional<Provider> provider = Providers.find(source);
     if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
       context.header("WWW-Authenticate", "Bearer");
+    }
+    if (response.status() >= 400) {
+      metrics.refusals.record(context.pathParam("org"), source, response, receivedAt);
     }
     // Senders must not create new values of a metric's label.
     String label = provider.map(Provider::name).orElse("unknown");

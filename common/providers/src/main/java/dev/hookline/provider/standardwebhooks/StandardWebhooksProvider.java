@@ -90,12 +90,13 @@ public final class StandardWebhooksProvider implements Provider {
     Duration skew = Duration.between(receivedAt, Instant.ofEpochSecond(Long.parseLong(timestamp)));
     if (skew.abs().compareTo(TOLERANCE) > 0) {
       return Optional.of(
-          "header %s is %d s %s the gateway's clock, at most %d s are accepted; check both clocks"
+          "header %s is %d s %s the gateway's clock, at most %d s are accepted%s"
               .formatted(
                   TIMESTAMP,
                   skew.abs().toSeconds(),
                   skew.isNegative() ? "behind" : "ahead of",
-                  TOLERANCE.toSeconds()));
+                  TOLERANCE.toSeconds(),
+                  CHECK_CLOCKS));
     }
     return signatures(headers).isEmpty()
         ? Optional.of("header " + SIGNATURE + " must hold a 'v1,' with 32 bytes in base64")

@@ -1,0 +1,104 @@
+package dev.hookline.gateway.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
+
+/**
+ * Counts refused deliveries by organisation, source and reason. All URLs that are not configured
+ * share one entry. So a stranger can raise a count, but cannot add or name an entry. Thread-safe.
+ */
+final class Refusals {
+
+  private record Source(String org, String name) {}
+
+  private record Key(Source source, int status, String reason) {}
+
+  private record Entry(Counter count, AtomicLong lastMillis, Gauge gauge) {}
+
+  private static final Key UNKNOWN_URL =
+      new Key(new Source("", ""), Problem.NOT_FOUND.status(), Problem.NOT_FOUND.label());
+
+  private final MeterRegistry registry;
+  private final Map<Key, Entry> entries = new LinkedHashMap<>();
+
+  /** The 401s of each source since its last valid signature. */
+  private final Map<Source, Long> consecutive401s = new ConcurrentHashMap<>();
+
+  private BiPredicate<String, String> isConfigured = (org, source) -> false;
+
+  Refusals(MeterRegistry registry) {
+    this.registry = registry;
+  }
+
+  /** Sets which organisations and sources are configured, and removes the entries of others. */
+  synchronized void retain(BiPredicate<String, String> isConfigured) {
+    this.isConfigured = isConfigured;
+    for (Key key : Map.copyOf(entries).keySet()) {
+      if (!key.equals(UNKNOWN_URL) && !isConfigured.test(key.source().org(), key.source().name())) {
+        Entry removed = entries.remove(key);
+        registry.remove(removed.count());
+        registry.remove(removed.gauge());
+        consecutive401s.remove(key.source());
+      }
+    }
+  }
+
+  /** Counts a refusal. The organisation and the source may be any text of a URL. */
+  synchronized void record(String org, String source, WebhookResponse response, Instant at) {
+    Key key =
+        isConfigured.test(org, source)
+            ? new Key(new Source(org, source), response.status(), response.label())
+            : UNKNOWN_URL;
+    Entry entry = entries.computeIfAbsent(key, this::register);
+    entry.count().increment();
+    entry.lastMillis().accumulateAndGet(at.toEpochMilli(), Math::max);
+    if (key.status() == 401) {
+      consecutive401s.merge(key.source(), 1L, Long::sum);
+    }
+  }
+
+  /** Takes no lock, so that a flood of refusals does not delay signed deliveries. */
+  void recordValidSignature(String org, String source) {
+    consecutive401s.remove(new Source(org, source));
+  }
+
+  private Entry register(Key key) {
+    Tags tags =
+        Tags.of("org", key.source().org(), "source", key.source().name(), "reason", key.reason());
+    AtomicLong lastMillis = new AtomicLong();
+    return new Entry(
+        registry.counter("hookline.gateway.refusals", tags),
+        lastMillis,
+        Gauge.builder(
+                "hookline.gateway.last.refusal.timestamp.seconds", () -> lastMillis.get() / 1e3)
+            .tags(tags)
+            .register(registry));
+  }
+
+  /** Describes each entry. The entry of the unknown URLs has an empty organisation and source. */
+  synchronized ArrayNode describe() {
+    ArrayNode descriptions = JsonNodeFactory.instance.arrayNode();
+    entries.forEach(
+        (key, entry) ->
+            descriptions
+                .addObject()
+                .put("org", key.source().org())
+                .put("source", key.source().name())
+                .put("status", key.status())
+                .put("reason", key.reason())
+                .put("count", (long) entry.count().count())
+                .put("last", Instant.ofEpochMilli(entry.lastMillis().get()).toString())
+                .put("consecutive_401s", consecutive401s.getOrDefault(key.source(), 0L)));
+    return descriptions;
+  }
+}
