@@ -3,7 +3,7 @@
 local requests, sent, head = {}, 0, nil
 
 function init(args)
-  head = "POST /webhooks/github/acme HTTP/1.1\r\nX-GitHub-Delivery: " .. args[1]:sub(1, 24)
+  head = "POST " .. wrk.path .. " HTTP/1.1\r\nX-GitHub-Delivery: " .. args[1]:sub(1, 24)
   pause = tonumber(args[2])
   local file = io.open("request-1", "rb")
   while file do

@@ -23,6 +23,7 @@ import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.StatusCommand;
 import dev.hookline.cli.command.WhereCommand;
 import dev.hookline.cli.connect.ConnectCommand;
+import dev.hookline.cli.connect.ConnectSenderCommand;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -96,6 +97,7 @@ public final class HooklineMain {
   private int execute(CliContext context, String... arguments) {
     CommandLine line = new CommandLine(this, new CommandFactory(context));
     CliPlugin.all().forEach(plugin -> plugin.commands().forEach(line::addSubcommand));
+    ConnectSenderCommand.addAll(line.getSubcommands().get("connect"), context);
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
     line.setParameterExceptionHandler(

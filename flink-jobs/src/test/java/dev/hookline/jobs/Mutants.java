@@ -14,6 +14,10 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification.Identified;
+import dev.hookline.provider.Providers;
+import dev.hookline.provider.custom.CustomSources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -22,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -140,15 +145,28 @@ final class Mutants {
       String invalid = INVALID_BYTES.get(number % INVALID_BYTES.size());
       body = new String(body, ISO_8859_1).replace(NOT_UTF8, invalid).getBytes(ISO_8859_1);
     }
+    String source = seed.get("source").asText();
+    Identified identified = new Identified("", "hook", "delivery", seed.get("type").asText());
+    // The gateway resolves a custom source's values. What it refuses goes to the job all the same.
+    if (CustomSources.isCustom(source)
+        && Providers.find(source)
+                .orElseThrow()
+                .identify(
+                    new Delivery("acme", source, name -> Optional.empty(), body, RECEIVED), type)
+            instanceof Identified resolved) {
+      identified = resolved;
+    }
     return new WebhookRecord(
-        new EventIdentity("acme", seed.get("source").asText(), Integer.toString(number)),
-        "hook",
-        "delivery",
-        seed.get("type").asText(),
+        new EventIdentity("acme", source, Integer.toString(number)),
+        identified.hookId(),
+        identified.deliveryId(),
+        identified.eventType(),
         type,
         RECEIVED,
         ContentHash.of(body),
-        body);
+        body,
+        identified.eventTime(),
+        identified.retriesDiffer());
   }
 
   private static JsonNode raw(String json) {

@@ -120,7 +120,15 @@ public record TestEvent(
     return new NormalizedEvent(
         identity(),
         new Receipt(
-            "pull_request", "delivery", hookId, receivedAt, ContentHash.of(bytes), "", 1, offset),
+            "pull_request",
+            "delivery",
+            hookId,
+            receivedAt,
+            ContentHash.of(bytes),
+            "",
+            1,
+            offset,
+            false),
         new Subject(
             "closed", 5, "octo/repo", new Actor("9", "ada", ActorKind.HUMAN), "pull_request:1"),
         new EventTime(

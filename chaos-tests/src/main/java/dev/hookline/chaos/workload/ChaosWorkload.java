@@ -46,7 +46,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
   /** The sources for which each organisation needs a secret. */
   public static final List<String> SOURCES =
-      List.of("github", "jira", "pagerduty", "alertmanager", "api");
+      List.of("github", "jira", "pagerduty", "alertmanager", "api", "custom-circleci");
 
   private static final String JSON = "application/json";
   private static final String FORM = "application/x-www-form-urlencoded";
@@ -130,6 +130,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
       return report(draw < 97 ? "deployment" : "incident", id);
     } else if (draw >= 90) {
       return alert(id);
+    } else if (draw >= 86) {
+      return customEvent(id);
     }
     return draw < 47 ? github.uncounted(id) : github.counted(id);
   }
@@ -150,6 +152,14 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         .put("created_at", Instant.ofEpochMilli(time).toString())
         .put("status", status);
     return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
+  }
+
+  /** Generates an event of a custom source. One in ten has no time. */
+  private ExpectedEvent customEvent(String id) {
+    long time = random.nextInt(10) == 0 ? 0 : times.next();
+    ObjectNode body = mapper.createObjectNode().put("id", id).put("type", "job-completed");
+    body.put("happened_at", time == 0 ? null : Instant.ofEpochMilli(time).toString());
+    return ExpectedEvent.row("custom-circleci", "job-completed", body, time);
   }
 
   /** Generates a notification about one of ten alerts of an hour. */

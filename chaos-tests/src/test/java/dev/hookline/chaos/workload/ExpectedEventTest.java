@@ -8,10 +8,14 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.Lateness;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.Providers;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
@@ -21,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,6 +86,17 @@ class ExpectedEventTest {
   private NormalizeResult read(ScheduledDelivery scheduled) {
     DeliverySpec spec = scheduled.spec();
     Request request = scheduled.request();
+    // The gateway resolves the time of a custom source's event.
+    Delivery delivery =
+        new Delivery(spec.org(), spec.source(), name -> Optional.empty(), request.body(), NOW);
+    Optional<Instant> eventTime =
+        CustomSources.isCustom(spec.source())
+            ? ((Identified)
+                    Providers.find(spec.source())
+                        .orElseThrow()
+                        .identify(delivery, ContentType.JSON))
+                .eventTime()
+            : Optional.empty();
     WebhookRecord record =
         new WebhookRecord(
             EventIdentity.parse(spec.identity()),
@@ -90,7 +106,9 @@ class ExpectedEventTest {
             ContentType.ofHeader(request.headers().get("Content-Type")).orElseThrow(),
             NOW,
             ContentHash.of(request.body()),
-            request.body());
+            request.body(),
+            eventTime,
+            false);
     return job.normalize(record, 0, 0);
   }
 }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 /** {@code hookline connect}. */
 @Command(
     name = "connect",
-    description = "Connect a source of changes, deployments, issues or incidents.",
+    description = "Connect a source of changes, deployments, issues, incidents or other events.",
     footer = {"", "Each can be run again. See docs/connect/providers.md."},
     synopsisSubcommandLabel = "SOURCE",
     subcommands = {

@@ -16,7 +16,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,7 +35,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
       description = "The gateway's public address. Default: the one that was given before.")
   private Optional<String> url = Optional.empty();
 
-  /** The instructions have the placeholders {url}, {org} and {secret}. */
+  /** The instructions have the placeholders {url}, {source}, {org} and {secret}. */
   ConnectSecretCommand(String source, String instructions) {
     this.source = source;
     this.instructions = instructions;
@@ -53,6 +52,12 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   Secret newSecret() {
     return ConnectionStore.newSecret();
+  }
+
+  /** Generates a secret in the form of Standard Webhooks. It also serves as a plain text. */
+  static Secret newBase64Secret() {
+    byte[] key = HexFormat.of().parseHex(ConnectionStore.newSecret().reveal());
+    return new Secret("whsec_" + Base64.getEncoder().encodeToString(key));
   }
 
   /** Returns the sections to store beside the webhook's. */
@@ -75,6 +80,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
       String gateway = connection.installation().gateway().toString();
       instructions()
           .replace("{url}", address.orElse(gateway))
+          .replace("{source}", source)
           .replace("{org}", org)
           .replace("{secret}", secrets.isEmpty() ? "" : secrets.get(0).reveal())
           .lines()
@@ -132,8 +138,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     /** This form serves as a signing token and as a secret token. */
     @Override
     Secret newSecret() {
-      byte[] key = HexFormat.of().parseHex(super.newSecret().reveal());
-      return new Secret("whsec_" + Base64.getEncoder().encodeToString(key));
+      return newBase64Secret();
     }
   }
 
@@ -172,14 +177,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   }
 
   @Command(name = "pagerduty", description = "Store the secret that PagerDuty issues.")
-  static final class PagerDuty extends ConnectSecretCommand {
-    @Option(
-        names = "--secret",
-        interactive = true,
-        prompt = "PagerDuty's secret: ",
-        description = "Read the secret of a subscription from the terminal or from stdin.")
-    private String secret = "";
-
+  static final class PagerDuty extends ConnectSenderCommand {
     PagerDuty() {
       super(
           "pagerduty",
@@ -193,25 +191,9 @@ abstract class ConnectSecretCommand extends InstallationCommand {
           """);
     }
 
-    private boolean hasSecret() {
-      return secret != null && !secret.isBlank();
-    }
-
     @Override
-    String instructions() {
-      return hasSecret()
-          ? "The subscription must send to {url}/webhooks/pagerduty/{org}"
-          : super.instructions();
-    }
-
-    /** Each subscription has a secret of its own. */
-    @Override
-    List<Secret> secrets(List<Secret> stored) {
-      return !hasSecret()
-          ? stored
-          : Stream.concat(stored.stream(), Stream.of(new Secret(secret.strip())))
-              .distinct()
-              .toList();
+    boolean generatesSecret() {
+      return false;
     }
   }
 

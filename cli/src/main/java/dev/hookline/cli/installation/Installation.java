@@ -220,6 +220,19 @@ public record Installation(
    * @throws HooklineException when the gateway's file is not named or cannot be used
    */
   public String webhookSecret(String org, String source, Map<String, String> environment) {
+    return organisation(org, environment).secrets(source, Instant.now()).stream()
+        .findFirst()
+        .map(Secret::reveal)
+        .orElse("unconfigured");
+  }
+
+  /**
+   * Returns an organisation of the gateway's file, with its connections. An unknown organisation
+   * has no secrets.
+   *
+   * @throws HooklineException when the gateway's file is not named or cannot be used
+   */
+  public OrganisationConfig organisation(String org, Map<String, String> environment) {
     Path file = require("gatewayConfig", gatewayConfig);
     try {
       Map<String, OrganisationConfig> inFile =
@@ -230,10 +243,7 @@ public record Installation(
           connectionStore
               .map(path -> ConnectedSecrets.addTo(inFile, new ConnectionStore(path)))
               .orElse(inFile);
-      return Optional.ofNullable(withConnections.get(org))
-          .flatMap(organisation -> organisation.secrets(source, Instant.now()).stream().findFirst())
-          .map(Secret::reveal)
-          .orElse("unconfigured");
+      return withConnections.getOrDefault(org, new OrganisationConfig(Map.of(), Optional.empty()));
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }

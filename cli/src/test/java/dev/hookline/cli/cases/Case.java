@@ -11,6 +11,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.OutgoingWebhook;
@@ -78,17 +79,13 @@ record Case(String name, String org, JsonNode json) {
         .path("headers")
         .properties()
         .forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
-    Identified identified =
-        provider
-            .identify(
-                new Delivery(
-                    org, provider.name(), h -> Optional.ofNullable(headers.get(h)), body, at),
-                ContentType.JSON)
-            .match(
-                found -> found,
-                failed -> {
-                  throw new AssertionError(name + ": " + failed.detail());
-                });
+    Identification result =
+        provider.identify(
+            new Delivery(org, provider.name(), h -> Optional.ofNullable(headers.get(h)), body, at),
+            ContentType.JSON);
+    if (!(result instanceof Identified identified)) {
+      throw new AssertionError(name + ": " + result);
+    }
     return EventLoader.normalize(
         new EventIdentity(org, provider.name(), identified.eventId()),
         identified.eventType(),

@@ -131,7 +131,16 @@ class ConnectCommandTest {
 
   @Test
   void aSecondRunPrintsTheSameSecretAndAddress() {
-    for (String source : List.of("gitlab", "jira", "flux", "alertmanager", "api")) {
+    for (String source :
+        List.of(
+            "gitlab",
+            "jira",
+            "flux",
+            "alertmanager",
+            "api",
+            "stripe",
+            "svix",
+            "standard-webhooks")) {
       CommandRun first = connect(source, "acme", "--url", "https://hooks.example.org/");
       assertThat(first.out()).as(first.err()).contains("https://hooks.example.org/", "connect-");
       assertThat(first.out()).contains("status --all");

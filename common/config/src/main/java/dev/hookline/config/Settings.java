@@ -1,5 +1,10 @@
 package dev.hookline.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -101,6 +106,15 @@ public final class Settings {
     } catch (IllegalArgumentException e) {
       String message = String.valueOf(e.getMessage());
       throw new SettingException(tree.lineOf(message), message);
+    }
+  }
+
+  /** Loads a file that is on the class path, beside the record's class. */
+  public static <T extends Record> T loadResource(Class<T> type, String name) {
+    try (InputStream in = type.getResourceAsStream(name)) {
+      return read(new YamlTree(new String(in.readAllBytes(), UTF_8)), values -> of(type, values));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -30,6 +30,12 @@ public final class Headers {
   /** {@link ContentHash} of the body. */
   public static final String CONTENT_HASH = "hookline-content-hash";
 
+  /** Optional: {@link WebhookRecord#eventTime()} in epoch millis, decimal. */
+  public static final String EVENT_TIME = "hookline-event-time";
+
+  /** Optional: {@code true} if {@link WebhookRecord#retriesDiffer()}. */
+  public static final String RETRIES_DIFFER = "hookline-retries-differ";
+
   /** Only in the dead-letter topic: {@link RejectReason#wireName()}. */
   public static final String REJECT_REASON = "hookline-reject-reason";
 

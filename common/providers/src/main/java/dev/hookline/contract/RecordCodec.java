@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Encodes and decodes records in version 1 of the wire format. The key is {@link
@@ -34,6 +35,12 @@ public final class RecordCodec {
     put(headers, Headers.CONTENT_TYPE, record.contentType().wireName());
     put(headers, Headers.RECEIVED_AT, Long.toString(record.receivedAt().toEpochMilli()));
     put(headers, Headers.CONTENT_HASH, record.contentHash());
+    record
+        .eventTime()
+        .ifPresent(time -> put(headers, Headers.EVENT_TIME, Long.toString(time.toEpochMilli())));
+    if (record.retriesDiffer()) {
+      put(headers, Headers.RETRIES_DIFFER, "true");
+    }
     return new WireRecord(record.identity().toString().getBytes(UTF_8), headers, record.body());
   }
 
@@ -61,7 +68,7 @@ public final class RecordCodec {
     ContentType contentType =
         ContentType.ofHeader(contentTypeName)
             .orElseThrow(() -> invalid(Headers.CONTENT_TYPE, contentTypeName));
-    Instant receivedAt = receivedAt(header(wire, Headers.RECEIVED_AT));
+    Instant receivedAt = time(wire, Headers.RECEIVED_AT);
     if (wire.value() == null) {
       throw new InvalidRecordException(RejectReason.MALFORMED_BODY, "the record has no value");
     }
@@ -81,7 +88,11 @@ public final class RecordCodec {
           contentType,
           receivedAt,
           actualHash,
-          wire.value());
+          wire.value(),
+          wire.headers().get(Headers.EVENT_TIME) == null
+              ? Optional.empty()
+              : Optional.of(time(wire, Headers.EVENT_TIME)),
+          Arrays.equals(wire.headers().get(Headers.RETRIES_DIFFER), "true".getBytes(UTF_8)));
     } catch (IllegalArgumentException e) {
       throw new InvalidRecordException(RejectReason.INVALID_HEADER, e.getMessage());
     }
@@ -106,11 +117,12 @@ public final class RecordCodec {
     }
   }
 
-  private static Instant receivedAt(String millis) throws InvalidRecordException {
+  private static Instant time(WireRecord wire, String name) throws InvalidRecordException {
+    String millis = header(wire, name);
     try {
       return Instant.ofEpochMilli(Long.parseLong(millis));
     } catch (NumberFormatException | DateTimeException e) {
-      throw invalid(Headers.RECEIVED_AT, millis);
+      throw invalid(name, millis);
     }
   }
 

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -17,6 +18,10 @@ import java.util.regex.Pattern;
  * @param receivedAt when the gateway received it, in whole milliseconds; decides lateness
  * @param contentHash {@link ContentHash#of} the body, computed by the gateway
  * @param body the bytes as received; must not be modified
+ * @param eventTime when a custom source's event happened; empty if that is unknown, and for other
+ *     sources, whose time the job reads from the body
+ * @param retriesDiffer whether this is a duplicate, and no conflict, if an earlier record has the
+ *     same identity and another body
  */
 public record WebhookRecord(
     EventIdentity identity,
@@ -26,7 +31,9 @@ public record WebhookRecord(
     ContentType contentType,
     Instant receivedAt,
     String contentHash,
-    byte[] body) {
+    byte[] body,
+    Optional<Instant> eventTime,
+    boolean retriesDiffer) {
   /** The maximum length of the event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
@@ -54,6 +61,29 @@ public record WebhookRecord(
     }
   }
 
+  /** Creates a record without the values that only a custom source has. */
+  public WebhookRecord(
+      EventIdentity identity,
+      String hookId,
+      String deliveryId,
+      String eventType,
+      ContentType contentType,
+      Instant receivedAt,
+      String contentHash,
+      byte[] body) {
+    this(
+        identity,
+        hookId,
+        deliveryId,
+        eventType,
+        contentType,
+        receivedAt,
+        contentHash,
+        body,
+        Optional.empty(),
+        false);
+  }
+
   private static void validateLabel(String name, String value, int minLength) {
     Objects.requireNonNull(value, name);
     if (value.length() < minLength || value.length() > MAX_LABEL_LENGTH) {
@@ -73,7 +103,9 @@ public record WebhookRecord(
         && contentType == that.contentType
         && receivedAt.equals(that.receivedAt)
         && contentHash.equals(that.contentHash)
-        && Arrays.equals(body, that.body);
+        && Arrays.equals(body, that.body)
+        && eventTime.equals(that.eventTime)
+        && retriesDiffer == that.retriesDiffer;
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC-SHA256 (RFC 2104), which most providers sign with. */
+/** HMAC (RFC 2104). Most providers sign with SHA-256. */
 public final class Hmac {
 
   private static final String ALGORITHM = "HmacSHA256";
@@ -15,15 +15,20 @@ public final class Hmac {
 
   /** Returns the 32-byte signature of the concatenated message parts. The key must not be empty. */
   public static byte[] sign(byte[] key, byte[]... message) {
+    return sign(ALGORITHM, key, message);
+  }
+
+  /** Signs with {@code HmacSHA256} or {@code HmacSHA1}. */
+  public static byte[] sign(String algorithm, byte[] key, byte[]... message) {
     try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
+      Mac mac = Mac.getInstance(algorithm);
+      mac.init(new SecretKeySpec(key, algorithm));
       for (byte[] part : message) {
         mac.update(part);
       }
       return mac.doFinal();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
+      throw new IllegalStateException("every Java runtime has " + algorithm, e);
     }
   }
 

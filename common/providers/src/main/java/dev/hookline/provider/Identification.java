@@ -1,8 +1,8 @@
 package dev.hookline.provider;
 
 import dev.hookline.contract.ContentHash;
+import java.time.Instant;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The result of identifying the event of a delivery. */
 public sealed interface Identification {
@@ -45,33 +45,36 @@ public sealed interface Identification {
         : ContentHash.ofEvent(eventType, body);
   }
 
-  /** Calls the function for this case and returns its result. */
-  <T> T match(Function<Identified, T> identified, Function<Unidentified, T> unidentified);
-
   /**
-   * An identified event. Each value is a valid {@linkplain Labels label}, or empty where noted.
+   * An identified event. Each id is a valid {@linkplain Labels label}, or empty where noted.
    *
    * @param eventId the deduplication id, unique within the organisation and source
    * @param hookId the provider's id of the webhook; empty if it sends none
    * @param deliveryId the provider's id of the delivery; empty if it sends none
+   * @param eventTime see {@link dev.hookline.contract.WebhookRecord#eventTime}
+   * @param retriesDiffer see {@link dev.hookline.contract.WebhookRecord#retriesDiffer}
    */
-  record Identified(String eventId, String hookId, String deliveryId, String eventType)
+  record Identified(
+      String eventId,
+      String hookId,
+      String deliveryId,
+      String eventType,
+      Optional<Instant> eventTime,
+      boolean retriesDiffer)
       implements Identification {
-    @Override
-    public <T> T match(Function<Identified, T> identified, Function<Unidentified, T> unidentified) {
-      return identified.apply(this);
+    /** Identifies an event whose time the job reads, and whose retries have the same body. */
+    public Identified(String eventId, String hookId, String deliveryId, String eventType) {
+      this(eventId, hookId, deliveryId, eventType, Optional.empty(), false);
     }
   }
+
+  /** The request is no event: the sender tests the URL, and expects this field in the response. */
+  record Handshake(String field, String value) implements Identification {}
 
   /**
    * A required header or field is missing or invalid.
    *
    * @param detail an error for the sender
    */
-  record Unidentified(String detail) implements Identification {
-    @Override
-    public <T> T match(Function<Identified, T> identified, Function<Unidentified, T> unidentified) {
-      return unidentified.apply(this);
-    }
-  }
+  record Unidentified(String detail) implements Identification {}
 }

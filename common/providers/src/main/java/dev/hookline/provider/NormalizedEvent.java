@@ -38,6 +38,7 @@ public record NormalizedEvent(
    * @param receivedAt when the gateway received it
    * @param contentHash the body's SHA-256, as 64 hex digits
    * @param topicId Kafka's id of the topic; empty until {@link NormalizedEvent#inTopic} sets it
+   * @param retriesDiffer see {@link dev.hookline.contract.WebhookRecord#retriesDiffer}; no column
    */
   public record Receipt(
       String eventType,
@@ -47,7 +48,8 @@ public record NormalizedEvent(
       String contentHash,
       String topicId,
       int kafkaPartition,
-      long kafkaOffset) {}
+      long kafkaOffset,
+      boolean retriesDiffer) {}
 
   /**
    * The action, its repository, actor and entity: columns action, repo_id, repo_name, actor_id,
@@ -156,7 +158,8 @@ public record NormalizedEvent(
             receipt.contentHash(),
             topicId,
             receipt.kafkaPartition(),
-            receipt.kafkaOffset());
+            receipt.kafkaOffset(),
+            receipt.retriesDiffer());
     return new NormalizedEvent(
         identity, receiptInTopic, subject, time, credit, payload, importKeys, objects);
   }

@@ -78,6 +78,16 @@ public interface Provider {
   }
 
   /**
+   * Validates the time of signing, if that is in the body and not in a header.
+   *
+   * @param delivery has a valid signature and well-formed JSON
+   * @return an error for the sender; empty if the delivery is recent
+   */
+  default Optional<String> validateTimestamp(Delivery delivery, ContentType contentType) {
+    return Optional.empty();
+  }
+
+  /**
    * Identifies the event of a delivery that has a valid signature and well-formed JSON. Two
    * webhooks that send the same event must give the same event id.
    */
@@ -89,8 +99,8 @@ public interface Provider {
   }
 
   /**
-   * Returns the dotted path of the field that holds the event type; empty if the body does not hold
-   * it.
+   * Returns the dotted path of the field that holds the event type; empty if a header or the URL
+   * holds it.
    */
   default Optional<String> eventTypeField() {
     return Optional.empty();

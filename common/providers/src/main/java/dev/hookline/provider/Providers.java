@@ -2,6 +2,8 @@ package dev.hookline.provider;
 
 import dev.hookline.provider.alertmanager.AlertmanagerProvider;
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.flux.FluxProvider;
 import dev.hookline.provider.git.GitProvider;
 import dev.hookline.provider.gitea.GiteaProvider;
@@ -38,9 +40,12 @@ public final class Providers {
     return ALL;
   }
 
-  /** Finds a provider by its case-sensitive name. */
+  /** Finds a provider, or a custom source with a shipped description, by its exact name. */
   public static Optional<Provider> find(String name) {
-    return Optional.ofNullable(ALL.get(name));
+    return CustomSources.isCustom(name)
+        ? Optional.ofNullable(CustomSources.shipped().get(name))
+            .map(description -> new CustomProvider(name, description))
+        : Optional.ofNullable(ALL.get(name));
   }
 
   /** Returns the names, separated by commas, for error messages. */

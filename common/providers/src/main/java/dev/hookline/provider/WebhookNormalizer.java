@@ -12,12 +12,15 @@ import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.EventTime;
 import dev.hookline.provider.NormalizedEvent.Payload;
 import dev.hookline.provider.NormalizedEvent.Receipt;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Text;
+import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Normalizes the records of every provider. Reads each body once. */
@@ -34,6 +37,9 @@ public final class WebhookNormalizer implements Normalizer {
   @Override
   public NormalizeResult normalize(WebhookRecord record, int partition, long offset) {
     String source = record.identity().source();
+    if (CustomSources.isCustom(source)) {
+      return normalizeCustom(record, receipt(record, partition, offset));
+    }
     Optional<Provider> found = Providers.find(source);
     if (found.isEmpty()) {
       return new Unreadable(
@@ -75,6 +81,29 @@ public final class WebhookNormalizer implements Normalizer {
             payload,
             provider.importKeys(eventType, fields).stream().map(EventKey::number).toList(),
             EventObjects.of(provider, parsed, extracted.credit())));
+  }
+
+  /** The gateway has resolved all that is known about a custom source's event. */
+  private NormalizeResult normalizeCustom(WebhookRecord record, Receipt receipt) {
+    Payload payload;
+    try {
+      byte[] json = JsonBody.json(record.contentType(), record.body());
+      payload = Payload.of(record.body(), json, record.contentType());
+      readFields(json, payload.json(), PathTree.of(List.of()));
+    } catch (MalformedBodyException e) {
+      return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
+    }
+    ExtractedEvent extracted = ExtractedEvent.at(Timestamps.inRange(record.eventTime()));
+    return new Normalized(
+        new NormalizedEvent(
+            record.identity(),
+            receipt,
+            extracted.subject(),
+            eventTime(extracted.time(), record.receivedAt()),
+            extracted.credit(),
+            payload,
+            /* importKeys= */ List.of(),
+            /* objects= */ List.of()));
   }
 
   /** Uses the payload's time, or the time of receipt if the payload has no time. */
@@ -130,6 +159,7 @@ public final class WebhookNormalizer implements Normalizer {
         record.contentHash(),
         /* topicId= */ "",
         partition,
-        offset);
+        offset,
+        record.retriesDiffer());
   }
 }

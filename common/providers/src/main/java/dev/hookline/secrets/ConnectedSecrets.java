@@ -43,7 +43,7 @@ public final class ConnectedSecrets {
       sourceSecrets.addAll(configured.secrets().getOrDefault(key.source(), List.of()));
       Map<String, List<WebhookSecret>> secrets = new HashMap<>(configured.secrets());
       secrets.put(key.source(), withoutDuplicates(sourceSecrets));
-      connected.put(key.org(), new OrganisationConfig(secrets, configured.rateLimit()));
+      connected.put(key.org(), configured.withSecrets(secrets));
     }
     return connected;
   }
@@ -86,6 +86,6 @@ public final class ConnectedSecrets {
                 .map(secret -> PublicSecrets.contains(secret) ? privateSecret : secret)
                 .distinct()
                 .toList());
-    return new OrganisationConfig(secrets, org.rateLimit());
+    return org.withSecrets(secrets);
   }
 }

@@ -3,8 +3,12 @@ package dev.hookline.secrets;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.custom.SourceDescription;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -16,26 +20,57 @@ import java.util.Set;
  * An organisation in the gateway's settings. Its webhooks are accepted.
  *
  * @param secrets by source; a delivery may be signed with any secret of its source
+ * @param sources the descriptions of custom sources, by name; one replaces a shipped description
  * @param rateLimit empty: no limit
  */
 public record OrganisationConfig(
-    @Setting(min = "1") Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
+    @Setting(min = "1") Map<String, List<WebhookSecret>> secrets,
+    Map<String, SourceDescription> sources,
+    Optional<RateLimit> rateLimit) {
 
   /** PagerDuty generates a secret for each subscription. */
   private static final int MAX_SECRETS = 250;
 
   /** Validates the sources and their secrets. */
   public OrganisationConfig {
-    secrets.forEach(OrganisationConfig::validate);
+    for (String name : sources.keySet()) {
+      if (!CustomSources.isCustom(name) || !EventIdentity.isSource(name)) {
+        throw new SettingException(
+            "sources." + name,
+            "must be renamed: 'custom-' and up to 25 of a-z, 0-9 and -, such as custom-billing");
+      }
+    }
+    secrets.forEach((source, list) -> validate(source, provider(sources, source), list));
   }
 
-  private static void validate(String source, List<WebhookSecret> secrets) {
+  /** Creates an organisation that describes no source. */
+  public OrganisationConfig(
+      Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
+    this(secrets, Map.of(), rateLimit);
+  }
+
+  /** Returns a copy with other secrets. */
+  OrganisationConfig withSecrets(Map<String, List<WebhookSecret>> newSecrets) {
+    return new OrganisationConfig(newSecrets, sources, rateLimit);
+  }
+
+  /** Returns the provider of a source, also if it has no secret; empty for an unknown name. */
+  public Optional<Provider> provider(String source) {
+    return provider(sources, source);
+  }
+
+  private static Optional<Provider> provider(Map<String, SourceDescription> sources, String name) {
+    return sources.containsKey(name)
+        ? Optional.of(new CustomProvider(name, sources.get(name)))
+        : Providers.find(name);
+  }
+
+  private static void validate(
+      String source, Optional<Provider> found, List<WebhookSecret> secrets) {
     // In {github:secret}, without a space, YAML makes the secret part of the key.
     String setting = "secrets." + source.replaceFirst("(?s)[^\\w-].*", "…");
     Provider provider =
-        Providers.find(source)
-            .orElseThrow(
-                () -> new SettingException(setting, "is unknown; known: " + Providers.names()));
+        found.orElseThrow(() -> new SettingException(setting, "is unknown; " + knownSources()));
     if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
       throw new SettingException(setting, "must hold 1 to " + MAX_SECRETS + " secrets");
     }
@@ -50,6 +85,12 @@ public record OrganisationConfig(
         throw new SettingException(setting + "[" + i + "].name", "is used twice; change one");
       }
     }
+  }
+
+  /** Says which sources exist, for the error about an unknown one. */
+  public static String knownSources() {
+    return "known: %s, %s. Describe any other sender under the organisation's 'sources' (docs/connect/custom-sources.md)"
+        .formatted(Providers.names(), String.join(", ", CustomSources.shipped().keySet()));
   }
 
   /**

@@ -35,7 +35,7 @@ class IdentificationTest {
   }
 
   private static String errorMessage(Identification identification) {
-    return identification.match(identified -> "none", other -> other.detail());
+    return identification instanceof Identification.Unidentified other ? other.detail() : "none";
   }
 
   @Test

@@ -33,7 +33,8 @@ import org.apache.flink.util.OutputTag;
  *
  * <p>A different body with the same identity from the same hook is a conflict. The first delivery
  * counts, and the later delivery is rejected. A different body from another hook is only a
- * duplicate, because a form hook and a JSON hook send different bytes for one event.
+ * duplicate, because a form hook and a JSON hook send different bytes for one event. It is also
+ * only a duplicate if the record says that its sender's retries differ.
  *
  * <p>The state TTL starts when the state is written. Duplicates do not extend it, so a sender that
  * repeats an event forever cannot keep its state alive. Expired state is never returned.
@@ -124,7 +125,8 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
   }
 
   private static boolean isConflict(FirstDelivery firstDelivery, NormalizedEvent.Receipt receipt) {
-    return firstDelivery.hookId().equals(receipt.hookId())
+    return !receipt.retriesDiffer()
+        && firstDelivery.hookId().equals(receipt.hookId())
         && firstDelivery.hashPrefix() != hashPrefix(receipt);
   }
 

@@ -2,16 +2,25 @@ package dev.hookline.jobs.dedup;
 
 import static dev.hookline.jobs.TestEvent.TIME;
 import static dev.hookline.jobs.TestEvent.event;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventEncoder;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.WebhookNormalizer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
@@ -76,6 +85,39 @@ class DropDuplicatesTest {
     assertThat(reject.wire().key()).isEqualTo(other.kafkaRecord().wire().key());
     assertThat(RecordCodec.decode(reject.wire()).<Boolean>match(d -> true, r -> false)).isTrue();
     assertThat(reject.detail()).contains(first.encoded().receipt().contentHash().substring(0, 16));
+  }
+
+  @Test
+  void aDifferentBodyIsADuplicateIfTheRecordSaysThatRetriesDiffer() throws Exception {
+    harness.processElement(new StreamRecord<>(customEvent("{\"attempt\":1}", true)));
+    harness.processElement(new StreamRecord<>(customEvent("{\"attempt\":2}", true)));
+    assertThat(rejects()).isEmpty();
+    assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(1);
+
+    harness.processElement(new StreamRecord<>(customEvent("{\"attempt\":3}", false)));
+    assertThat(rejects())
+        .extracting(Reject::reason)
+        .containsExactly(RejectReason.IDENTITY_CONFLICT);
+    assertThat(harness.extractOutputValues()).hasSize(1);
+  }
+
+  private static EncodedEvent customEvent(String json, boolean retriesDiffer) {
+    byte[] body = json.getBytes(UTF_8);
+    WebhookRecord record =
+        new WebhookRecord(
+            new EventIdentity("acme", "custom-billing", "a"),
+            "",
+            "a",
+            "paid",
+            ContentType.JSON,
+            TIME,
+            ContentHash.of(body),
+            body,
+            Optional.of(TIME),
+            retriesDiffer);
+    NormalizeResult result = new WebhookNormalizer(TestEvent.LATENESS).normalize(record, 0, 0);
+    return new EventEncoder(/* hourlyActivity= */ true)
+        .encode(((NormalizeResult.Normalized) result).event());
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
@@ -30,33 +31,39 @@ final class DeliveryValidator {
     this.organisations = organisations;
   }
 
+  /** Returns the provider of a URL; empty if the URL is not configured. */
+  Optional<Provider> provider(String org, String source) {
+    return organisations.provider(org, source);
+  }
+
   Provider provider(Delivery delivery) {
-    return Providers.find(delivery.source()).orElseThrow();
+    return organisations.provider(delivery.org(), delivery.source()).orElseThrow();
   }
 
   /** Checks that the URL is configured and that the headers of the signature are well-formed. */
   Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
-    Optional<Provider> provider = Providers.find(source);
+    Optional<Provider> provider = organisations.provider(org, source);
     if (source.equals(GitHubProvider.NAME) && headers.first(GiteaProvider.EVENT).isPresent()) {
       return reject(
           Problem.UNIDENTIFIED,
           "this delivery is from Gitea or Forgejo; run 'hookline connect gitea', and send to /webhooks/gitea/"
               + (EventIdentity.isOrg(org) ? org : "{organisation}"));
     }
-    if (source.equals(ApiProvider.NAME) && !organisations.accepts(org, source)) {
+    if (source.equals(ApiProvider.NAME) && provider.isEmpty()) {
       return reject(
           Problem.NOT_FOUND,
           "the organisation has no token; check the URL, run 'hookline connect api',"
               + " or add one to its secrets.api");
     }
-    if (provider.isEmpty()) {
+    if (!Providers.all().containsKey(source) && !CustomSources.isCustom(source)) {
       return reject(
           Problem.NOT_FOUND,
           "unknown source; send to /webhooks/{source}/{organisation}, where source is one of "
-              + Providers.names());
+              + Providers.names()
+              + ", or a custom source such as custom-stripe");
     }
-    if (!organisations.accepts(org, source)) {
+    if (provider.isEmpty()) {
       return reject(
           Problem.NOT_FOUND,
           "the organisation has no secret for this source; check the URL, or add one with"
@@ -81,9 +88,11 @@ final class DeliveryValidator {
 
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
   Optional<WebhookResponse> verify(Delivery delivery) {
-    if (!organisations.verify(provider(delivery), delivery)) {
+    // A reload may have removed the source while the body was read.
+    Optional<Provider> provider = organisations.provider(delivery.org(), delivery.source());
+    if (provider.isEmpty() || !organisations.verify(provider.get(), delivery)) {
       String mismatch =
-          provider(delivery).usesBearerToken()
+          provider.filter(Provider::usesBearerToken).isPresent()
               ? "the token does not match any current secret"
               : "the signature does not match this body and any current secret";
       return reject(Problem.INVALID_SIGNATURE, mismatch + " of '" + delivery.org() + "'");
@@ -136,6 +145,13 @@ final class DeliveryValidator {
     } catch (MalformedBodyException e) {
       return reject(Problem.MALFORMED_BODY, e.getMessage());
     }
+  }
+
+  /** Checks the time of signing, if the body holds it. */
+  Optional<WebhookResponse> validateTimestamp(Delivery delivery) {
+    return provider(delivery)
+        .validateTimestamp(delivery, contentType(delivery).orElseThrow())
+        .map(error -> WebhookResponse.problem(signatureProblem(error), error));
   }
 
   private static Optional<WebhookResponse> reject(Problem problem, String detail) {

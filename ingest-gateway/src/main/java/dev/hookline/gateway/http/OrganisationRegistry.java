@@ -35,6 +35,7 @@ public final class OrganisationRegistry {
 
   private record Entry(
       OrganisationConfig settings,
+      Map<String, Provider> providers,
       Map<String, List<SecretUsage>> secrets,
       Optional<TokenBucket> bucket) {}
 
@@ -55,15 +56,20 @@ public final class OrganisationRegistry {
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
     entries = next;
     metrics.registerSecrets(allSecrets());
-    metrics.refusals.retain(this::accepts);
+    metrics.refusals.retain((org, source) -> provider(org, source).isPresent());
   }
 
   private Entry entry(String org, OrganisationConfig settings) {
     Map<String, List<SecretUsage>> secrets = new TreeMap<>();
     settings.secrets().forEach((source, list) -> secrets.put(source, usages(org, source, list)));
+    Map<String, Provider> providers = new HashMap<>();
+    secrets
+        .keySet()
+        .forEach(source -> providers.put(source, settings.provider(source).orElseThrow()));
     Entry previous = entries.get(org);
     return new Entry(
         settings,
+        providers,
         secrets,
         previous != null && previous.settings().rateLimit().equals(settings.rateLimit())
             ? previous.bucket()
@@ -94,9 +100,9 @@ public final class OrganisationRegistry {
         .toList();
   }
 
-  /** Returns whether the source is configured, even if all its secrets have expired. */
-  boolean accepts(String org, String source) {
-    return !secrets(org, source).isEmpty();
+  /** Returns the provider of a configured source, even if all its secrets have expired. */
+  Optional<Provider> provider(String org, String source) {
+    return Optional.ofNullable(entries.get(org)).map(entry -> entry.providers().get(source));
   }
 
   /** Returns the maximum size of a body: 25 MiB for up to 10 secrets, down to 1 MiB for 250. */

@@ -3,7 +3,6 @@ package dev.hookline.gateway.http;
 import dev.hookline.gateway.http.InFlightRequests.Permit;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
-import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
 import io.javalin.http.Context;
 import jakarta.servlet.AsyncEvent;
@@ -135,7 +134,7 @@ final class WebhookEndpoint {
         .response()
         .whenComplete(
             (response, error) -> {
-              if (error == null && response.status() < 300) {
+              if (error == null && response.isStored()) {
                 metrics.recordStored(delivery.org(), delivery.source(), delivery.receivedAt());
               }
             });
@@ -166,7 +165,7 @@ final class WebhookEndpoint {
     if (!response.keepAlive() || requests.isDraining()) {
       context.header("Connection", "close");
     }
-    Optional<Provider> provider = Providers.find(source);
+    Optional<Provider> provider = validator.provider(context.pathParam("org"), source);
     if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
       context.header("WWW-Authenticate", "Bearer");
     }

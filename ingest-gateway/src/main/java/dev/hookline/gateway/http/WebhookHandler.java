@@ -10,6 +10,7 @@ import dev.hookline.gateway.idempotency.Claims.Claim;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -54,20 +55,22 @@ final class WebhookHandler {
         .or(() -> validator.validateBody(delivery))
         .or(() -> validator.reserveBuffer(delivery, permit))
         .or(() -> validator.validateJson(delivery))
+        .or(() -> validator.validateTimestamp(delivery))
         .map(PendingResponse::of)
         .orElseGet(() -> identify(delivery, deadline));
   }
 
   private PendingResponse identify(Delivery delivery, Deadline deadline) {
     ContentType contentType = validator.contentType(delivery).orElseThrow();
-    return validator
-        .provider(delivery)
-        .identify(delivery, contentType)
-        .match(
-            identified -> claim(record(delivery, contentType, identified), deadline),
-            unidentified ->
-                PendingResponse.of(
-                    WebhookResponse.problem(Problem.UNIDENTIFIED, unidentified.detail())));
+    Identification result = validator.provider(delivery).identify(delivery, contentType);
+    if (result instanceof Identification.Unidentified unidentified) {
+      return PendingResponse.of(
+          WebhookResponse.problem(Problem.UNIDENTIFIED, unidentified.detail()));
+    }
+    if (result instanceof Identification.Handshake handshake) {
+      return PendingResponse.of(WebhookResponse.handshake(handshake.field(), handshake.value()));
+    }
+    return claim(record(delivery, contentType, (Identified) result), deadline);
   }
 
   private PendingResponse claim(WebhookRecord record, Deadline deadline) {
@@ -90,7 +93,7 @@ final class WebhookHandler {
     // The first request may still fail, so the second cannot rely on it.
     boolean isDuplicate =
         claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
-            && published.contentHash().equals(record.contentHash());
+            && (record.retriesDiffer() || published.contentHash().equals(record.contentHash()));
     return isDuplicate
         ? PendingResponse.of(WebhookResponse.duplicate(record.identity()))
         : publish(record, claim, deadline);
@@ -126,7 +129,7 @@ final class WebhookHandler {
   /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
   private static void confirmLate(
       String contentHash, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
-    if (outcome.isStored() && sent.status() != WebhookResponse.ACCEPTED) {
+    if (outcome.isStored() && !sent.isStored()) {
       var unused = claim.complete(contentHash);
     }
   }
@@ -141,6 +144,8 @@ final class WebhookHandler {
         contentType,
         delivery.receivedAt(),
         ContentHash.of(delivery.body()),
-        delivery.body());
+        delivery.body(),
+        identified.eventTime(),
+        identified.retriesDiffer());
   }
 }

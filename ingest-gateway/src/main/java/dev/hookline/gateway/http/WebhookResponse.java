@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.custom.CustomSources;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -25,19 +26,24 @@ record WebhookResponse(
     Optional<Duration> retryAfter,
     boolean keepAlive) {
 
-  /** The status of {@link #accepted}. */
-  static final int ACCEPTED = 202;
+  private static final String HANDSHAKE = "handshake";
 
   private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(5);
 
-  /** The event has just been stored. */
+  /** The event has just been stored. Custom sources get 200, because Linear and Paddle need it. */
   static WebhookResponse accepted(EventIdentity identity) {
-    return success(ACCEPTED, "accepted", identity);
+    return success(CustomSources.isCustom(identity.source()) ? 200 : 202, "accepted", identity);
   }
 
-  /** The same event with the same body was stored before. */
+  /** The same event was stored before. */
   static WebhookResponse duplicate(EventIdentity identity) {
     return success(200, "duplicate", identity);
+  }
+
+  /** Answers a sender's test of the URL. Nothing is stored. */
+  static WebhookResponse handshake(String field, String value) {
+    ObjectNode fields = JsonNodeFactory.instance.objectNode().put(field, value);
+    return new WebhookResponse(200, HANDSHAKE, "application/json", fields, Optional.empty(), true);
   }
 
   /**
@@ -93,6 +99,11 @@ record WebhookResponse(
         fields,
         retryAfter,
         problem.followsValidSignature());
+  }
+
+  /** Returns whether the response says that the event is stored, by this or an earlier request. */
+  boolean isStored() {
+    return status < 300 && !label.equals(HANDSHAKE);
   }
 
   byte[] json() {

@@ -24,7 +24,7 @@ abstract class RunningGateway {
 
   @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
-  private static final Instant NOW = Instant.parse("2026-03-01T10:00:00.123456Z");
+  static final Instant NOW = Instant.parse("2026-03-01T10:00:00.123456Z");
   static final String BODY = "{\"action\":\"opened\",\"number\":1}";
 
   static EventsTopic topic;

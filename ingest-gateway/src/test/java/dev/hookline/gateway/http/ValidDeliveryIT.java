@@ -2,15 +2,27 @@ package dev.hookline.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.gateway.testing.ProviderClient.Response;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Valid deliveries, including unusual ones, sent over HTTP into a real topic. */
 class ValidDeliveryIT extends RunningGateway {
@@ -110,5 +122,33 @@ class ValidDeliveryIT extends RunningGateway {
     assertThat(second.status()).isEqualTo(200);
     assertThat(second.identity()).isEqualTo(first.identity()).matches("acme:jira:[0-9a-f]{64}");
     assertThat(sender.jira(body.replace('1', '2')).send().status()).isEqualTo(202);
+  }
+
+  @Test
+  void acceptsWhatStripesOwnLibrarySigns(@TempDir Path directory) throws IOException {
+    NpmPackage library =
+        new NpmPackage(
+            "stripe",
+            "23.4.0",
+            "sha512-9TCSxe0M1pQheiq1CwF0at7AOLZn3FWQma5KOk3k239jNZRMbknTsMeNPQO2xCxXEzDAoYn9LNznScfroZq91A==");
+    try (InputStream script = getClass().getResourceAsStream("stripe-sender.cjs")) {
+      Files.copy(script, directory.resolve("sender.cjs"));
+    }
+    List<String> command =
+        List.of(
+            "node",
+            "sender.cjs",
+            library.fetch().toString(),
+            "http://127.0.0.1:" + gateway.port() + "/webhooks/custom-stripe/shop",
+            Configs.SECRET_OF_STRIPE.reveal(),
+            Long.toString(NOW.getEpochSecond()));
+
+    assertThat(CommandOutput.of(directory, Duration.ofMinutes(3), command).text().lines())
+        .containsSubsequence("401 refused", "200 accepted", "200 duplicate");
+    assertThat(topic.records("shop:custom-stripe:evt_live"))
+        .extracting(
+            WebhookRecord::eventType, WebhookRecord::eventTime, WebhookRecord::retriesDiffer)
+        .containsExactly(
+            tuple("invoice.paid", Optional.of(Instant.parse("2026-03-01T10:00:00Z")), true));
   }
 }

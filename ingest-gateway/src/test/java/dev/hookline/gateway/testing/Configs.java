@@ -29,6 +29,9 @@ public final class Configs {
   /** A second secret of {@code acme}, for GitHub. */
   public static final Secret NEXT_SECRET = new Secret("next-secret");
 
+  /** The secret of organisation {@code shop}. */
+  public static final Secret SECRET_OF_STRIPE = new Secret("whsec_invented");
+
   private Configs() {}
 
   /** Returns settings with free ports and in-memory claims. */
@@ -88,6 +91,9 @@ public final class Configs {
             "on-call",
             new OrganisationConfig(
                 Map.of("alertmanager", WebhookSecret.listOf(NEXT_SECRET)), Optional.empty()),
+            "shop",
+            new OrganisationConfig(
+                Map.of("custom-stripe", WebhookSecret.listOf(SECRET_OF_STRIPE)), Optional.empty()),
             "hub-only",
             new OrganisationConfig(
                 Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),

@@ -3,6 +3,7 @@ package dev.hookline.clients.gateway;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -12,7 +13,7 @@ import java.util.Map;
 /**
  * One webhook as a provider would send it.
  *
- * @param source the provider's name
+ * @param provider signs the request
  * @param org the organisation in the URL
  * @param eventType the provider's event type
  * @param deliveryId the provider's id of the delivery
@@ -21,13 +22,37 @@ import java.util.Map;
  * @param body the bytes to send and to sign
  */
 public record OutgoingDelivery(
-    String source,
+    Provider provider,
     String org,
     String eventType,
     String deliveryId,
     String hookId,
     String contentType,
     byte[] body) {
+
+  /** Creates a delivery of the source that {@link Providers} has under this name. */
+  public OutgoingDelivery(
+      String source,
+      String org,
+      String eventType,
+      String deliveryId,
+      String hookId,
+      String contentType,
+      byte[] body) {
+    this(
+        Providers.find(source).orElseThrow(),
+        org,
+        eventType,
+        deliveryId,
+        hookId,
+        contentType,
+        body);
+  }
+
+  /** Returns the provider's name. */
+  public String source() {
+    return provider.name();
+  }
 
   /** Creates the delivery of an event that was read from a provider's API. */
   public static OutgoingDelivery imported(
@@ -44,7 +69,7 @@ public record OutgoingDelivery(
 
   /** Returns the identity that the gateway gives to this delivery. */
   public EventIdentity identity() {
-    return new EventIdentity(org, source, Providers.all().get(source).eventId(webhook()));
+    return new EventIdentity(org, source(), provider.eventId(webhook()));
   }
 
   /**
@@ -55,8 +80,8 @@ public record OutgoingDelivery(
   public Request request(String secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Content-Type", contentType);
-    headers.putAll(Providers.all().get(source).sign(webhook(), new Secret(secret)));
-    return new Request(Providers.all().get(source).path(org, eventType), headers, body, 1);
+    headers.putAll(provider.sign(webhook(), new Secret(secret)));
+    return new Request(provider.path(org, eventType), headers, body, 1);
   }
 
   private OutgoingWebhook webhook() {

@@ -18,7 +18,7 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern RESPONSES =
       Pattern.compile(
-          "(?m)^hookline_gateway_responses_seconds_count\\{.*status=\"(\\d+)\".*} (\\S+)$");
+          "(?m)^hookline_gateway_responses_seconds_count\\{.*outcome=\"([^\"]+)\".*} (\\S+)$");
 
   void readInto(Status status) {
     Health ready = Health.ofHttp(admin, "/readyz");
@@ -45,11 +45,13 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
     for (Matcher count = RESPONSES.matcher(metrics); count.find(); ) {
       Figure figure =
           switch (count.group(1)) {
-            case "202" -> Figure.ACCEPTED;
-            case "200" -> Figure.DUPLICATES;
+            case "accepted" -> Figure.ACCEPTED;
+            case "duplicate" -> Figure.DUPLICATES;
             default -> Figure.REFUSED;
           };
-      status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
+      if (!count.group(1).equals("handshake")) {
+        status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
+      }
     }
   }
 

@@ -40,7 +40,8 @@ public final class Fields {
     int count;
   }
 
-  Fields() {
+  /** Creates the fields of an empty body. */
+  public Fields() {
     this(new HashMap<>(), new HashMap<>(), new HashMap<>(), "");
   }
 

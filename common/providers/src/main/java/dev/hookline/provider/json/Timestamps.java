@@ -1,5 +1,6 @@
 package dev.hookline.provider.json;
 
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -40,7 +41,25 @@ public final class Timestamps {
   private static final Pattern GITLAB_FORMAT =
       Pattern.compile("([0-9-]{10})[ T]([0-9:.]{8,18}) ?(UTC|Z|[+-][0-9:]{2,5})");
 
+  private static final Pattern EPOCH_NUMBER = Pattern.compile("[0-9]{1,13}(\\.[0-9]{1,20})?");
+
+  /** As milliseconds this is in 1973, and as seconds in the year 5138. */
+  private static final double MIN_EPOCH_MILLIS = 1e11;
+
   private Timestamps() {}
+
+  /**
+   * Parses a time whose format is not known: ISO 8601, the seconds since 1970, or from 10^11 on the
+   * milliseconds. It has the precision and range of {@link #read}.
+   */
+  public static Optional<Instant> parseAny(String text) {
+    if (!EPOCH_NUMBER.matcher(text).matches()) {
+      return parse(toIso(text));
+    }
+    BigDecimal number = new BigDecimal(text);
+    BigDecimal millis = number.doubleValue() < MIN_EPOCH_MILLIS ? number.movePointRight(3) : number;
+    return inRange(Optional.of(Instant.ofEpochMilli(millis.longValue())));
+  }
 
   /**
    * Reads the time at a path, truncated to milliseconds.
@@ -71,7 +90,8 @@ public final class Timestamps {
         : text;
   }
 
-  private static Optional<Instant> inRange(Optional<Instant> time) {
+  /** Truncates a time to milliseconds; empty if it is outside the valid range. */
+  public static Optional<Instant> inRange(Optional<Instant> time) {
     return time.map(instant -> instant.truncatedTo(ChronoUnit.MILLIS))
         .filter(instant -> !instant.isBefore(EARLIEST) && instant.isBefore(END));
   }

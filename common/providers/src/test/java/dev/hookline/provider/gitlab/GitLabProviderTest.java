@@ -60,9 +60,10 @@ class GitLabProviderTest {
   }
 
   private static String eventId(Map<String, String> headers) {
-    return GITLAB
-        .identify(delivery(headers), ContentType.JSON)
-        .match(Identification.Identified::eventId, Identification.Unidentified::detail);
+    Identification result = GITLAB.identify(delivery(headers), ContentType.JSON);
+    return result instanceof Identification.Identified identified
+        ? identified.eventId()
+        : ((Identification.Unidentified) result).detail();
   }
 
   private static Delivery delivery(Map<String, String> headers) {

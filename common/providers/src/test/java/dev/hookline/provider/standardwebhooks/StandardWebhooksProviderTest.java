@@ -88,7 +88,7 @@ class StandardWebhooksProviderTest {
         "",
         "v1,",
         "v2,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
-        "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=,extra",
+        "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=extra",
         "xv1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
         "v1,g0hM9SsE-OTPJTGt_tmIKtSyZlE3uFJELVlNIOLJ1OE="
       })
@@ -130,7 +130,7 @@ class StandardWebhooksProviderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "-1", "1614265330.5", "2021-02-25T15:02:10Z", "999999999999"})
+  @ValueSource(strings = {"", "-1", "1e9", "2021-02-25 15:02", "99999999999"})
   void reportsAnInvalidTimestamp(String timestamp) {
     Map<String, String> headers = headers();
     headers.put("webhook-timestamp", timestamp);

@@ -27,6 +27,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,6 +48,21 @@ public final class GatewayBench extends Benchmark {
   private static final Secret SECRET = new Secret("bench-secret");
   private static final double MIN_WARM_UP_RATE = 100;
   private static final Path SCRIPT = ROOT.resolve("dev/benchmarks/deliveries.lua");
+
+  private static final String GITHUB_PATH = "/webhooks/github/acme";
+
+  /** Follows conf/demo.yaml. The source takes GitHub's requests, and searches each whole body. */
+  private static final String CUSTOM_SOURCE =
+      """
+        bench:
+          secrets: {custom-bench: ["${HOOKLINE_GITHUB_SECRET}"]}
+          sources:
+            custom-bench:
+              signature: header:X-Hub-Signature-256 sha256=
+              id: header:X-GitHub-Delivery
+              type: header:X-GitHub-Event
+              time: repository.updated_at
+      """;
 
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 8;
@@ -96,9 +112,9 @@ public final class GatewayBench extends Benchmark {
     report.add(size + "bodies, bytes", deliveries.averageBytes());
     Path requests = stack.directory().root();
     Wrk.writeRequests(deliveries, SECRET, requests);
-    Load toBareServer = new Wrk("http://127.0.0.1:" + barePort, SCRIPT, requests);
+    Load toBareServer = new Wrk("http://127.0.0.1:" + barePort + GITHUB_PATH, SCRIPT, requests);
     Load toKafka = new ProducerLoad(producer, deliveries);
-    Load toGateway = new Wrk(gateway.endpoint(), SCRIPT, requests);
+    Load toGateway = new Wrk(gateway.endpoint() + GITHUB_PATH, SCRIPT, requests);
 
     progress(size + "(a) bare HTTP server");
     warmUp(toBareServer, warmUpTime);
@@ -139,6 +155,26 @@ public final class GatewayBench extends Benchmark {
     double unsyncedRate = rateWithoutSyncing(toGateway);
     report.add(size + "(d) gateway without syncing, requests/s", unsyncedRate);
     report.atLeast(size + "c / d", fullLoad.perSecond() / unsyncedRate, 0.5);
+
+    progress(size + "(e) custom source");
+    compareCustom(
+        size,
+        toGateway,
+        new Wrk(gateway.endpoint() + "/webhooks/custom-bench/bench", SCRIPT, requests));
+  }
+
+  /** Alternates between both sources, because the machine's speed drifts. */
+  private void compareCustom(String size, Load github, Load custom)
+      throws IOException, InterruptedException {
+    warmUp(custom, 2 * seconds);
+    double githubRates = 0;
+    double customRates = 0;
+    for (int round = 0; round < seconds; round++) {
+      githubRates += github.run(UNLIMITED, 1).perSecond();
+      customRates += custom.run(UNLIMITED, 1).perSecond();
+    }
+    report.add(size + "(e) custom source, requests/s", customRates / seconds);
+    report.atLeast(size + "(e) custom source / GitHub", customRates / githubRates, 0.9);
   }
 
   private double rateWithoutSyncing(Load load) throws IOException, InterruptedException {
@@ -196,7 +232,9 @@ public final class GatewayBench extends Benchmark {
     }
   }
 
-  private ServerProcess startGateway(DataDirectory directory) {
+  private ServerProcess startGateway(DataDirectory directory) throws IOException {
+    Path settings = directory.root().resolve("gateway.yaml");
+    Files.writeString(settings, Files.readString(ROOT.resolve("conf/demo.yaml")) + CUSTOM_SOURCE);
     int port = LoopbackPort.free();
     int adminPort = LoopbackPort.free();
     adminUrl = "http://127.0.0.1:" + adminPort;
@@ -219,7 +257,7 @@ public final class GatewayBench extends Benchmark {
         new ServerProcess.Launch(
             "gateway",
             DIST.resolve("lib/gateway"),
-            ROOT.resolve("conf/demo.yaml"),
+            settings,
             environment,
             "http://127.0.0.1:" + port,
             adminUrl,

@@ -95,7 +95,8 @@ public final class PartialJobs {
             header.apply(Headers.CONTENT_HASH),
             /* topicId= */ "",
             record.partition(),
-            record.offset());
+            record.offset(),
+            /* retriesDiffer= */ false);
     return new NormalizedEvent(
         new EventIdentity("acme", "github", receipt.deliveryId()),
         receipt,

@@ -78,7 +78,8 @@ public final class ExampleRows {
             receipt.contentHash(),
             /* topicId= */ "",
             0,
-            number),
+            number,
+            /* retriesDiffer= */ false),
         example.subject(),
         new NormalizedEvent.EventTime(
             timed ? time : Instant.EPOCH,

@@ -11,6 +11,7 @@ import dev.hookline.provider.Lateness;
 import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.examples.GitHubExamples;
 import dev.hookline.standalone.servers.npm.NpmPackage;
@@ -78,15 +79,12 @@ record DeliverySource(Provider provider, String org, boolean keepTimes) {
   }
 
   private OutgoingDelivery delivery(byte[] body, String eventType, String deliveryId) {
-    byte[] sentBody = keepTimes ? body : withRecentTimes(body, eventType);
+    byte[] sentBody =
+        keepTimes || CustomSources.isCustom(provider.name())
+            ? body
+            : withRecentTimes(body, eventType);
     return new OutgoingDelivery(
-        provider.name(),
-        org,
-        eventType,
-        deliveryId,
-        HOOK_ID,
-        ContentType.JSON.wireName(),
-        sentBody);
+        provider, org, eventType, deliveryId, HOOK_ID, ContentType.JSON.wireName(), sentBody);
   }
 
   /** Returns the body unchanged if the job would find no event time in it. */

@@ -38,12 +38,12 @@ final class ResponseCounts {
   static String reason(DeliveryResponse response) {
     return response.isMissing()
         ? "no response from " + response.body()
-        : detail(response.body()).orElseGet(() -> response.body().strip());
+        : field(response.body(), "detail").orElseGet(() -> response.body().strip());
   }
 
-  private static Optional<String> detail(String body) {
+  private static Optional<String> field(String body, String name) {
     try {
-      return Optional.ofNullable(JSON.readTree(body).path("detail").textValue());
+      return Optional.ofNullable(JSON.readTree(body).path(name).textValue());
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -55,7 +55,11 @@ final class ResponseCounts {
       return "unknown";
     }
     if (response.isAcknowledged()) {
-      return response.status() == ACCEPTED ? "accepted" : "duplicate";
+      // A custom source responds with 200 in both cases.
+      boolean isNew =
+          response.status() == ACCEPTED
+              || field(response.body(), "outcome").equals(Optional.of("accepted"));
+      return isNew ? "accepted" : "duplicate";
     }
     return response.isPermanentFailure() ? "refused" : "unavailable";
   }

@@ -15,7 +15,8 @@ import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Provider;
-import dev.hookline.provider.Providers;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.simulator.traffic.WebhookClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
-          + " --keep-times or --delivery.",
+          + " --keep-times or --delivery. The body of a custom source is never changed.",
       "Exit code 0 when each was acknowledged, 1 when one was rejected, 2 when one got no response."
     },
     mixinStandardHelpOptions = true)
@@ -54,7 +55,7 @@ public final class SendCommand implements Callable<Integer> {
   @Option(
       names = "--source",
       required = true,
-      description = "The provider: github, jira, or another that docs/connect/webhooks.md lists.")
+      description = "The provider: github, jira, stripe, or any other source of the gateway.")
   private String source;
 
   @Option(
@@ -77,7 +78,8 @@ public final class SendCommand implements Callable<Integer> {
 
   @Option(
       names = "--event",
-      description = "The event type, such as pull_request. Only GitHub needs it.")
+      description =
+          "The event type, such as pull_request. Needed if the sender names it in a header.")
   private @Nullable String event;
 
   @Option(
@@ -100,12 +102,6 @@ public final class SendCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Terminal terminal = context.terminal(json);
-    Provider provider =
-        Providers.find(source)
-            .orElseThrow(
-                () ->
-                    HooklineException.error(
-                        "--source must be one of " + Providers.names() + "; got '" + source + "'"));
     if (!EventIdentity.isOrg(org)) {
       throw HooklineException.error(
           "--org must be 1 to 64 characters of a-z, 0-9, _ and -, starting with a letter or digit; got '"
@@ -113,7 +109,8 @@ public final class SendCommand implements Callable<Integer> {
               + "'");
     }
     Installation installation = installationOption.load(context);
-    String secret = installation.webhookSecret(org, source, context.environment());
+    Provider provider = provider(installation.organisation(org, context.environment()));
+    String secret = installation.webhookSecret(org, provider.name(), context.environment());
     DeliverySource deliveries = new DeliverySource(provider, org, keepTimes || deliveryId != null);
     WebhookClient client = new WebhookClient(installation.gateway());
     Function<OutgoingDelivery, DeliveryResponse> send =
@@ -124,6 +121,18 @@ public final class SendCommand implements Callable<Integer> {
     String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
     OutgoingDelivery delivery = deliveries.file(bodies.file, event, id);
     return report(terminal, delivery, send.apply(delivery));
+  }
+
+  /** As in {@code hookline connect}, a custom source's name may lack its prefix. */
+  private Provider provider(OrganisationConfig organisation) {
+    return organisation
+        .provider(source)
+        .or(() -> organisation.provider(CustomSources.PREFIX + source))
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "--source '%s' is unknown to the organisation %s; %s"
+                        .formatted(source, org, OrganisationConfig.knownSources())));
   }
 
   private static int report(

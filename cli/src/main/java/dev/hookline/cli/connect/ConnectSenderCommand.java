@@ -1,0 +1,83 @@
+package dev.hookline.cli.connect;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.config.Secret;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** Connects a sender that may issue its secrets itself, such as Stripe. */
+public class ConnectSenderCommand extends ConnectSecretCommand {
+
+  private static final String INSTRUCTIONS =
+      """
+      Add a webhook at the sender (docs/connect/own-webhooks.md).
+        URL      {url}/webhooks/{source}/{org}
+        Secret   {secret}
+      If the sender issues a secret of its own, store that:
+        hookline connect %s {org} --secret
+      """;
+
+  @Option(
+      names = "--secret",
+      interactive = true,
+      prompt = "The sender's secret: ",
+      description = "Read a secret of the sender from the terminal or from stdin, and add it.")
+  private String secret = "";
+
+  ConnectSenderCommand(String source, String instructions) {
+    super(source, instructions);
+  }
+
+  /** Adds a subcommand for Standard Webhooks, and one for each shipped description. */
+  public static void addAll(CommandLine connect, CliContext context) {
+    for (String source :
+        Stream.concat(
+                Stream.of(StandardWebhooksProvider.NAME), CustomSources.shipped().keySet().stream())
+            .toList()) {
+      String name = source.replace(CustomSources.PREFIX, "");
+      ConnectSenderCommand command = new ConnectSenderCommand(source, INSTRUCTIONS.formatted(name));
+      command.context = context;
+      CommandLine line = new CommandLine(command);
+      line.getCommandSpec()
+          .usageMessage()
+          .description("Store its events for SQL, as the source " + source + ".");
+      connect.addSubcommand(name, line);
+    }
+  }
+
+  /** Returns whether a run without {@code --secret} generates the first secret. */
+  boolean generatesSecret() {
+    return true;
+  }
+
+  private boolean hasSecret() {
+    return secret != null && !secret.isBlank();
+  }
+
+  @Override
+  String instructions() {
+    return hasSecret()
+        ? "The webhook must send to {url}/webhooks/{source}/{org}"
+        : super.instructions();
+  }
+
+  @Override
+  Secret newSecret() {
+    return newBase64Secret();
+  }
+
+  /** Each of a sender's webhooks may have a secret of its own. */
+  @Override
+  List<Secret> secrets(List<Secret> stored) {
+    if (hasSecret()) {
+      return Stream.concat(stored.stream(), Stream.of(new Secret(secret.strip())))
+          .distinct()
+          .toList();
+    }
+    return generatesSecret() ? super.secrets(stored) : stored;
+  }
+}

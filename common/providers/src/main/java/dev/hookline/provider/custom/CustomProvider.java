@@ -1,0 +1,256 @@
+package dev.hookline.provider.custom;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.custom.SignatureScheme.Message;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.Timestamps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A sender that a {@link SourceDescription} describes. The gateway resolves the id, the type and
+ * the time, and writes them into the record. So no later step needs the description.
+ */
+public class CustomProvider implements Provider {
+
+  /** The maximum clock skew between sender and gateway, in either direction. */
+  private static final Duration TOLERANCE = Duration.ofMinutes(5);
+
+  private static final String DEFAULT_TYPE = "event";
+
+  private final String name;
+  private final SourceDescription description;
+  private final SignatureScheme scheme;
+  private final Optional<Selector> timestamp;
+  private final Optional<Selector> id;
+  private final Optional<Selector> type;
+  private final Optional<Selector> time;
+  private final Optional<Selector> echo;
+  private final List<String> paths;
+  private final PathTree pathTree;
+
+  /** Creates the provider of the source with this name. */
+  public CustomProvider(String name, SourceDescription description) {
+    this.name = name;
+    this.description = description;
+    scheme = new SignatureScheme(description);
+    timestamp = description.timestamp().map(text -> Selector.parse("timestamp", text));
+    id = description.id().map(text -> Selector.parse("id", text));
+    type = description.type().map(text -> Selector.parse("type", text));
+    time = description.time().map(text -> Selector.parse("time", text));
+    echo = description.echo().map(text -> Selector.parse("echo", text));
+    paths =
+        Stream.of(timestamp, id, type, time, echo)
+            .flatMap(Optional::stream)
+            .filter(selector -> !selector.isHeader())
+            .map(Selector::name)
+            .toList();
+    pathTree = PathTree.of(paths);
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public Optional<String> validateSecret(Secret secret) {
+    return scheme.key(secret).length >= minKeyBytes()
+        ? Optional.empty()
+        : Optional.of(
+            "must be whsec_ and base64 of %d bytes or more; copy it from the sender as it is shown there"
+                .formatted(minKeyBytes()));
+  }
+
+  /** Returns the minimum size of a key in base64. A shorter text is a password. */
+  protected int minKeyBytes() {
+    return description.key() == SourceDescription.KeyFormat.BASE64 ? 16 : 1;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    Optional<String> missingId =
+        id.filter(selector -> selector.isHeader() && isSigned(SourceDescription.ID))
+            .filter(selector -> selector.read(headers, Fields::new).isEmpty())
+            .map(selector -> selector + " is missing");
+    return scheme
+        .validate(headers)
+        .or(() -> missingId)
+        .or(
+            () ->
+                timestamp
+                    .filter(Selector::isHeader)
+                    .flatMap(header -> checkAge(header, headers, Fields::new, receivedAt)));
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    // A form is not decoded here, because nothing has reserved the memory for that yet.
+    Message message = message(delivery.headers(), delivery.body());
+    boolean matched = false;
+    for (Secret secret : secrets) {
+      matched |= scheme.matches(delivery.headers(), message, secret);
+    }
+    return matched;
+  }
+
+  @Override
+  public Optional<String> validateTimestamp(Delivery delivery, ContentType contentType) {
+    return timestamp
+        .filter(selector -> !selector.isHeader())
+        .flatMap(
+            field ->
+                checkAge(
+                    field,
+                    delivery.headers(),
+                    () -> fields(contentType, delivery.body()),
+                    delivery.receivedAt()));
+  }
+
+  private static Optional<String> checkAge(
+      Selector timestamp, RequestHeaders headers, Supplier<Fields> body, Instant receivedAt) {
+    Optional<String> text = timestamp.read(headers, body);
+    Optional<Instant> signedAt = text.flatMap(Timestamps::parseAny);
+    if (signedAt.isEmpty()) {
+      return Optional.of(
+          timestamp
+              + (text.isEmpty() ? " is missing" : " must be ISO 8601, or the seconds since 1970"));
+    }
+    Duration skew = Duration.between(receivedAt, signedAt.get());
+    return skew.abs().compareTo(TOLERANCE) <= 0
+        ? Optional.empty()
+        : Optional.of(
+            "%s is %d s %s the gateway's clock, at most %d s are accepted%s"
+                .formatted(
+                    timestamp,
+                    skew.abs().toSeconds(),
+                    skew.isNegative() ? "behind" : "ahead of",
+                    TOLERANCE.toSeconds(),
+                    CHECK_CLOCKS));
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    RequestHeaders headers = delivery.headers();
+    Fields fields = fields(contentType, delivery.body());
+    Optional<String> givenId = id.flatMap(selector -> selector.read(headers, () -> fields));
+    Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
+    if (givenId.isEmpty() && challenge.isPresent()) {
+      return new Identification.Handshake(echo.get().name(), challenge.get());
+    }
+    if (id.isPresent() && !Labels.isLabel(givenId.orElse(null))) {
+      return new Identification.Unidentified(
+          Labels.errorMessage(id.get().toString(), givenId.isEmpty()));
+    }
+    Optional<String> givenType = type.flatMap(selector -> selector.read(headers, () -> fields));
+    if (type.isPresent() && givenType.filter(CustomProvider::isEventType).isEmpty()) {
+      return new Identification.Unidentified(
+          "%s%s must be a text of 1 to %d characters"
+              .formatted(
+                  type.get(),
+                  givenType.isEmpty() ? " is missing; it" : "",
+                  WebhookRecord.MAX_LABEL_LENGTH));
+    }
+    String eventType = givenType.orElse(DEFAULT_TYPE);
+    return new Identification.Identified(
+        givenId.orElseGet(() -> ContentHash.ofEvent(eventType, delivery.body())),
+        /* hookId= */ "",
+        givenId.orElse(""),
+        eventType,
+        time.flatMap(selector -> selector.read(headers, () -> fields))
+            .flatMap(Timestamps::parseAny),
+        description.retriesDiffer());
+  }
+
+  private static boolean isEventType(String text) {
+    return !text.isBlank() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH;
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    if (id.isEmpty()) {
+      return ContentHash.ofEvent(
+          type.isPresent() ? webhook.eventType() : DEFAULT_TYPE, webhook.body());
+    }
+    return id.get()
+        .read(header -> Optional.empty(), () -> fields(ContentType.JSON, webhook.body()))
+        .filter(Labels::isLabel)
+        .orElse(webhook.deliveryId());
+  }
+
+  /** Without a type in the description, a sender need not name one: the path finds nothing. */
+  @Override
+  public Optional<String> eventTypeField() {
+    return type.isEmpty()
+        ? Optional.of("")
+        : type.filter(selector -> !selector.isHeader()).map(Selector::name);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return PathTree.of(List.of());
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return ExtractedEvent.at(Optional.empty());
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    String seconds = Long.toString(webhook.sentAt().getEpochSecond());
+    timestamp.ifPresent(selector -> selector.write(headers, seconds));
+    id.ifPresent(selector -> selector.write(headers, webhook.deliveryId()));
+    type.ifPresent(selector -> selector.write(headers, webhook.eventType()));
+    time.ifPresent(selector -> selector.write(headers, webhook.sentAt().toString()));
+    Message message = message(header -> Optional.ofNullable(headers.get(header)), webhook.body());
+    scheme.sign(headers, message, secret);
+    return headers;
+  }
+
+  private Message message(RequestHeaders headers, byte[] body) {
+    Supplier<Fields> fields = () -> fields(ContentType.JSON, body);
+    return new Message(
+        id.filter(selector -> isSigned(SourceDescription.ID))
+            .flatMap(selector -> selector.read(headers, fields))
+            .orElse(""),
+        timestamp
+            .filter(selector -> isSigned(SourceDescription.TIMESTAMP))
+            .flatMap(selector -> selector.read(headers, fields))
+            .orElse(""),
+        body);
+  }
+
+  private boolean isSigned(String placeholder) {
+    return description.signed().contains(placeholder);
+  }
+
+  /** Reads the description's fields. A malformed body has none. */
+  private Fields fields(ContentType contentType, byte[] body) {
+    try {
+      return paths.isEmpty() ? new Fields() : FieldReader.read(contentType, body, pathTree);
+    } catch (MalformedBodyException e) {
+      return new Fields();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.hookline.provider.custom;
+
+import dev.hookline.config.SettingException;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Says where a value of a request is: at a dotted path in the body, or in {@code header:Name}. A
+ * prefix may follow the name, as in {@code header:Stripe-Signature t=}. A prefixed value ends at a
+ * space, a comma or a semicolon.
+ */
+final class Selector {
+
+  private static final Pattern HEADER = Pattern.compile("header: ?([\\w-]+)(?: +([!-~]+))?");
+  private static final Pattern PATH =
+      Pattern.compile("(?i)(?!headers? ?:|\\$\\.)[^.\\s\\[]+(\\.[^.\\s\\[]+){0,19}");
+
+  private final boolean isHeader;
+  private final String name;
+  private final String prefix;
+  private final Pattern entry;
+
+  private Selector(boolean isHeader, String name, String prefix) {
+    this.isHeader = isHeader;
+    this.name = name;
+    this.prefix = prefix;
+    this.entry = Pattern.compile("(?<![^ ,;])" + Pattern.quote(prefix) + "([^ ,;]+)");
+  }
+
+  /**
+   * Parses the value of a description's key.
+   *
+   * @throws SettingException with the key, if the text has neither form
+   */
+  static Selector parse(String key, String text) {
+    Matcher header = HEADER.matcher(text);
+    if (header.matches()) {
+      return new Selector(true, header.group(1), header.group(2) == null ? "" : header.group(2));
+    }
+    if (PATH.matcher(text).matches()) {
+      return new Selector(false, text, "");
+    }
+    throw new SettingException(
+        key,
+        "must be a path in the body without arrays, such as 'data.id', or a header with an optional"
+            + " prefix, such as 'header:X-Signature t='");
+  }
+
+  boolean isHeader() {
+    return isHeader;
+  }
+
+  /** Returns the header's name, or the path. */
+  String name() {
+    return name;
+  }
+
+  /**
+   * Reads the value. A field that is neither a string nor a number gives an empty string.
+   *
+   * @param body is called only for a path
+   * @return empty if the value is absent or null
+   */
+  Optional<String> read(RequestHeaders headers, Supplier<Fields> body) {
+    if (isHeader) {
+      return prefix.isEmpty() ? headers.first(name) : entries(headers).stream().findFirst();
+    }
+    JsonValue value = body.get().value(name);
+    return value.kind() == JsonValue.Kind.ABSENT || value.kind() == JsonValue.Kind.NULL
+        ? Optional.empty()
+        : Optional.of(value.text());
+  }
+
+  /** Returns each entry of the header that has the prefix, without the prefix. */
+  List<String> entries(RequestHeaders headers) {
+    return entry
+        .matcher(headers.first(name).orElse(""))
+        .results()
+        .map(found -> found.group(1))
+        .toList();
+  }
+
+  /** Adds a value to the headers of an outgoing request. A path's value is in the body already. */
+  void write(Map<String, String> headers, String value) {
+    if (isHeader) {
+      headers.merge(name, prefix + value, (first, second) -> first + "," + second);
+    }
+  }
+
+  /** Names the value in an error, such as {@code 't=' in header Stripe-Signature}. */
+  @Override
+  public String toString() {
+    String place = (isHeader ? "header " : "the body's field ") + name;
+    return prefix.isEmpty() ? place : "'" + prefix + "' in " + place;
+  }
+}

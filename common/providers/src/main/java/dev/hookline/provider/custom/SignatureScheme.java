@@ -1,0 +1,116 @@
+package dev.hookline.provider.custom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.config.Secret;
+import dev.hookline.provider.Hmac;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.custom.SourceDescription.KeyFormat;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Computes and compares the HMAC that a {@link SourceDescription} describes. */
+final class SignatureScheme {
+
+  private static final String SECRET_PREFIX = "whsec_";
+
+  private final SourceDescription description;
+  private final Selector signature;
+  private final String beforeBody;
+  private final String afterBody;
+
+  /** The values that a signature covers. A value that the description lacks is empty. */
+  record Message(String id, String timestamp, byte[] body) {}
+
+  SignatureScheme(SourceDescription description) {
+    this.description = description;
+    signature = Selector.parse("signature", description.signature());
+    int body = description.signed().indexOf(SourceDescription.BODY);
+    beforeBody = description.signed().substring(0, body);
+    afterBody = description.signed().substring(body + SourceDescription.BODY.length());
+  }
+
+  /** Returns an error for the sender, unless the headers hold a well-formed signature. */
+  Optional<String> validate(RequestHeaders headers) {
+    if (headers.first(signature.name()).isEmpty()) {
+      return Optional.of("header " + signature.name() + " is missing");
+    }
+    return signatures(headers).isEmpty()
+        ? Optional.of(
+            "%s must hold %d bytes in hex or base64".formatted(signature, description.hash().bytes))
+        : Optional.empty();
+  }
+
+  /** Returns whether any signature was made with the secret. A comparison takes constant time. */
+  boolean matches(RequestHeaders headers, Message message, Secret secret) {
+    byte[] expected = hmac(message, secret);
+    boolean matched = false;
+    for (byte[] given : signatures(headers)) {
+      matched |= MessageDigest.isEqual(expected, given);
+    }
+    return matched;
+  }
+
+  /** Adds the signature to outgoing headers: in base64 for a key in base64, and else in hex. */
+  void sign(Map<String, String> headers, Message message, Secret secret) {
+    byte[] hmac = hmac(message, secret);
+    signature.write(
+        headers,
+        description.key() == KeyFormat.BASE64
+            ? Base64.getEncoder().encodeToString(hmac)
+            : HexFormat.of().formatHex(hmac));
+  }
+
+  /** Returns the key of the HMAC; no bytes if the secret is not in the description's format. */
+  byte[] key(Secret secret) {
+    if (description.key() == KeyFormat.TEXT) {
+      return secret.bytes();
+    }
+    String text = secret.reveal();
+    return base64(text.startsWith(SECRET_PREFIX) ? text.substring(SECRET_PREFIX.length()) : text);
+  }
+
+  private byte[] hmac(Message message, Secret secret) {
+    return Hmac.sign(
+        description.hash().algorithm,
+        key(secret),
+        fill(beforeBody, message),
+        message.body(),
+        fill(afterBody, message));
+  }
+
+  /** The timestamp is a valid time, so it never holds a placeholder. */
+  private static byte[] fill(String template, Message message) {
+    return template
+        .replace(SourceDescription.TIMESTAMP, message.timestamp())
+        .replace(SourceDescription.ID, message.id())
+        .getBytes(UTF_8);
+  }
+
+  /** The length tells hex from base64. Entries of other lengths may belong to other schemes. */
+  private List<byte[]> signatures(RequestHeaders headers) {
+    int size = description.hash().bytes;
+    List<byte[]> signatures = new ArrayList<>();
+    for (String entry : signature.entries(headers)) {
+      boolean isHex = entry.length() == 2 * size && entry.chars().allMatch(HexFormat::isHexDigit);
+      byte[] decoded = isHex ? HexFormat.of().parseHex(entry) : base64(entry);
+      if (decoded.length == size) {
+        signatures.add(decoded);
+      }
+    }
+    return signatures;
+  }
+
+  private static byte[] base64(String text) {
+    try {
+      return Base64.getDecoder().decode(text);
+    } catch (IllegalArgumentException e) {
+      return new byte[0];
+    }
+  }
+}

@@ -1,0 +1,87 @@
+# The senders that `hookline connect` knows. docs/connect/custom-sources.md explains the keys, and says what each
+# description was checked against. Never change a released id, type or time: a retry would then be a new event.
+sources:
+  custom-stripe:
+    signature: header:Stripe-Signature v1=
+    timestamp: header:Stripe-Signature t=
+    signed: "{timestamp}.{body}"
+    id: id
+    type: type
+    time: created
+    retriesDiffer: true
+  custom-shopify:
+    signature: header:X-Shopify-Hmac-Sha256
+    id: header:X-Shopify-Webhook-Id
+    type: header:X-Shopify-Topic
+    time: header:X-Shopify-Triggered-At
+  custom-slack:
+    signature: header:X-Slack-Signature v0=
+    timestamp: header:X-Slack-Request-Timestamp
+    signed: "v0:{timestamp}:{body}"
+    id: event_id
+    type: event.type
+    time: event_time
+    echo: challenge
+  custom-sentry:
+    signature: header:Sentry-Hook-Signature
+    type: header:Sentry-Hook-Resource
+  custom-linear:
+    signature: header:Linear-Signature
+    id: header:Linear-Delivery
+    type: type
+    time: createdAt
+    retriesDiffer: true
+  custom-bitbucket:
+    signature: header:X-Hub-Signature sha256=
+    id: header:X-Request-UUID
+    type: header:X-Event-Key
+  custom-svix:
+    signature: header:svix-signature v1,
+    timestamp: header:svix-timestamp
+    signed: "{id}.{timestamp}.{body}"
+    key: base64
+    id: header:svix-id
+    type: type
+  custom-incident-io:
+    signature: header:webhook-signature v1,
+    timestamp: header:webhook-timestamp
+    signed: "{id}.{timestamp}.{body}"
+    key: base64
+    id: header:webhook-id
+    type: event_type
+  custom-vercel:
+    signature: header:X-Vercel-Signature
+    hash: sha1
+    id: id
+    type: type
+    time: createdAt
+  custom-circleci:
+    signature: header:Circleci-Signature v1=
+    id: id
+    type: type
+    time: happened_at
+  custom-buildkite:
+    signature: header:X-Buildkite-Signature signature=
+    timestamp: header:X-Buildkite-Signature timestamp=
+    signed: "{timestamp}.{body}"
+    type: event
+  custom-zendesk:
+    signature: header:X-Zendesk-Webhook-Signature
+    timestamp: header:X-Zendesk-Webhook-Signature-Timestamp
+    signed: "{timestamp}{body}"
+    id: id
+    type: type
+    time: time
+  custom-paddle:
+    signature: header:Paddle-Signature h1=
+    timestamp: header:Paddle-Signature ts=
+    signed: "{timestamp}:{body}"
+    id: event_id
+    type: event_type
+    time: occurred_at
+    retriesDiffer: true
+  custom-typeform:
+    signature: header:Typeform-Signature sha256=
+    id: event_id
+    type: event_type
+    time: form_response.submitted_at

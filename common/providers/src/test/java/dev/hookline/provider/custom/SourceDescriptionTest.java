@@ -1,0 +1,119 @@
+package dev.hookline.provider.custom;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.contract.ContentType;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification.Identified;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.Providers;
+import dev.hookline.secrets.OrganisationConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class SourceDescriptionTest {
+
+  private static final Instant NOW = Instant.parse("2026-03-02T12:00:00Z");
+
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          id: id                                                     | signature     | is missing
+          signature: data.signature                                  | signature     | must be a header
+          signature: 'Header:S'                                      | signature     | with an optional prefix
+          signature: 'header:'                                       | signature     | with an optional prefix
+          signature: 'header:S', id: 'items[0].id'                   | id            | without arrays
+          signature: 'header:S', type: '$.type'                      | type          | such as 'data.id'
+          signature: 'header:S', time: 'a..b'                        | time          | such as 'data.id'
+          signature: 'header:S', hash: md5                           | hash          | sha256 or sha1
+          signature: 'header:S', key: hex                            | key           | text or base64
+          signature: 'header:S', singed: '{body}'                    | singed        | did you mean signed
+          signature: 'header:S', signed: 'v0'                        | signed        | must have {body} once
+          signature: 'header:S', signed: '{body}{body}'              | signed        | must have {body} once
+          signature: 'header:S', signed: '{url}{body}'               | signed        | must have {body} once
+          signature: 'header:S', signed: '{id}.{body}'               | id            | is missing
+          signature: 'header:S', signed: '{timestamp}.{body}'        | timestamp     | is missing
+          signature: 'header:S', timestamp: 'header:T'               | signed        | lacks {timestamp}
+          signature: 'header:S', timestamp: sent, time: sent         | time          | differs in a retry
+          signature: 'header:S', retriesDiffer: true                 | retriesDiffer | needs 'id'
+          signature: 'header:S', echo: 'header:Challenge'            | echo          | top-level field
+          """)
+  void anErrorNamesItsKey(String keys, String key, String error) {
+    assertThatThrownBy(() -> load("custom-a: [s]", "custom-a: {" + keys + "}"))
+        .isInstanceOf(SettingException.class)
+        .hasMessageContainingAll("sources.custom-a." + key + ":", error);
+  }
+
+  @Test
+  void theNameAndTheSecretAreValidated() {
+    assertThatThrownBy(() -> load("github: [s]", "github: {signature: 'header:S'}"))
+        .hasMessageContainingAll("sources.github", "custom-billing");
+    assertThatThrownBy(() -> load("custom-a: [s]", ""))
+        .hasMessageContainingAll("secrets.custom-a", "custom-stripe", "'sources'");
+    assertThatThrownBy(() -> load("custom-svix: [password]", ""))
+        .hasMessageContainingAll("secrets.custom-svix[0]", "base64");
+  }
+
+  private void load(String secrets, String sources) throws IOException {
+    String yaml = "secrets: {%s}\nsources: {%s}".formatted(secrets, sources);
+    Settings.load(
+        Files.writeString(directory.resolve("org.yaml"), yaml), OrganisationConfig.class, Map.of());
+  }
+
+  static Set<String> shipped() {
+    return CustomSources.shipped().keySet();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void aShippedSenderVerifiesAndIdentifiesWhatItSigns(String source) {
+    Provider provider = Providers.find(source).orElseThrow();
+    Secret secret = new Secret("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
+    String type = source.equals("custom-slack") ? "{\"type\":\"t\"}" : "\"t\"";
+    byte[] body =
+        "{\"id\":1,\"event_id\":2,\"type\":\"t\",\"event_type\":\"t\",\"event\":%s}"
+            .formatted(type)
+            .getBytes(UTF_8);
+    OutgoingWebhook webhook = new OutgoingWebhook("t", "d-1", "", body, NOW);
+    Map<String, String> headers = provider.sign(webhook, secret);
+    Delivery delivery =
+        new Delivery("acme", source, name -> Optional.ofNullable(headers.get(name)), body, NOW);
+
+    assertThat(provider.validateSignatureHeaders(delivery.headers(), NOW)).isEmpty();
+    assertThat(provider.verifySignature(delivery, List.of(secret))).isTrue();
+    Identified identified = (Identified) provider.identify(delivery, ContentType.JSON);
+    assertThat(identified.eventId()).isEqualTo(provider.eventId(webhook));
+    assertThat(identified.eventType()).isEqualTo("t");
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void theDocsSayWhatAShippedDescriptionWasCheckedAgainst(String source) throws IOException {
+    Path root = Path.of(System.getProperty("hookline.root"));
+
+    assertThat(Files.readString(root.resolve("docs/connect/custom-sources.md")))
+        .contains("| `" + source.substring(CustomSources.PREFIX.length()) + "` |");
+  }
+}

@@ -1,0 +1,247 @@
+package dev.hookline.gateway.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimTtls;
+import dev.hookline.gateway.idempotency.Claims;
+import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
+import dev.hookline.gateway.publish.EventPublisher;
+import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.secrets.OrganisationConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Follows the requests of custom sources from their headers to the job's event. */
+class CustomSourceTest implements EventPublisher {
+
+  private static final Instant NOW = Instant.parse("2026-03-02T09:00:05Z");
+
+  private final List<WebhookRecord> published = new ArrayList<>();
+  private final GatewayMetrics metrics = new GatewayMetrics();
+  private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
+  private final DeliveryValidator validator = new DeliveryValidator(organisations);
+  private final WebhookHandler handler =
+      new WebhookHandler(
+          validator,
+          new Claims(
+              new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
+              () -> Optional.of("topic")),
+          this,
+          Runnable::run,
+          metrics);
+
+  static Set<String> shipped() {
+    return CustomSources.shipped().keySet();
+  }
+
+  @ParameterizedTest
+  @MethodSource("shipped")
+  void eachRequestOfAShippedSenderHasItsOutcome(String source) throws IOException {
+    List<JsonNode> vectors;
+    try (InputStream in = getClass().getResourceAsStream("senders.json")) {
+      vectors =
+          new ObjectMapper()
+              .readTree(in)
+              .get("vectors")
+              .valueStream()
+              .filter(vector -> vector.get("source").asText().equals(source))
+              .toList();
+    }
+    assertThat(vectors).hasSizeGreaterThan(1);
+    for (JsonNode vector : vectors) {
+      configure(Map.of("secrets", Map.of(source, List.of(vector.get("secret").asText()))));
+      Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+      vector.get("headers").forEachEntry((name, value) -> headers.put(name, value.asText()));
+      published.clear();
+      WebhookResponse response =
+          send(
+              source,
+              headers,
+              vector.get("body").asText(),
+              Instant.parse(vector.get("receivedAt").asText()));
+      assertOutcome(vector.get("case").asText(), vector.get("expect"), response);
+    }
+  }
+
+  private void assertOutcome(String name, JsonNode expected, WebhookResponse response) {
+    assertThat(response.status())
+        .as("%s: %s", name, response)
+        .isEqualTo(expected.get("status").asInt());
+    String outcome = expected.path("outcome").asText();
+    if (expected.has("response")) {
+      assertThat(response.fields()).as(name).isEqualTo(expected.get("response"));
+      assertThat(response.isStored()).as(name).isFalse();
+    }
+    if (outcome.equals("no second row, no reject")) {
+      assertThat(response.fields().path("outcome").asText()).as(name).isEqualTo("duplicate");
+      assertThat(response.fields().path("identity").asText())
+          .endsWith(":" + expected.get("id").asText());
+    }
+    if (!outcome.equals("accepted") && !outcome.equals("reject identity_conflict")) {
+      assertThat(published).as(name).isEmpty();
+      return;
+    }
+    NormalizedEvent event = onlyEvent();
+    assertThat(event.identity().eventId()).as(name).isEqualTo(expected.get("id").asText());
+    assertThat(event.receipt().eventType()).as(name).isEqualTo(expected.get("type").asText());
+    assertThat(event.time().payloadTime())
+        .as(name)
+        .isEqualTo(Instant.parse(expected.get("time").asText("1970-01-01T00:00:00Z")));
+    if (outcome.equals("reject identity_conflict")) {
+      assertThat(event.receipt().retriesDiffer()).as("the job must see a conflict").isFalse();
+    }
+  }
+
+  @Test
+  void aDescriptionInTheSettingsReplacesTheShippedOne() {
+    describe("custom-stripe", Map.of("id", "data.number", "type", "kind", "time", "at"));
+
+    send(
+        "custom-stripe", "{\"data\":{\"number\":17},\"kind\":\"Order créé\",\"at\":1772442000.25}");
+
+    NormalizedEvent event = onlyEvent();
+    assertThat(event.identity()).hasToString("acme:custom-stripe:17");
+    assertThat(event.receipt().eventType()).isEqualTo("Order créé");
+    assertThat(event.time().eventTime()).isEqualTo("2026-03-02T09:00:00.250Z");
+    assertThat(event.objects()).isEmpty();
+  }
+
+  @Test
+  void aSignatureAloneIsADescription() {
+    describe("custom-plain", Map.of());
+
+    assertThat(send("custom-plain", "{}").label()).isEqualTo("accepted");
+    assertThat(send("custom-plain", "{}").label()).isEqualTo("duplicate");
+    assertThat(onlyEvent().receipt().eventType()).isEqualTo("event");
+    assertThat(onlyEvent().time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
+  @Test
+  void aMissingIdOrTypeIsNamedAndAnUnreadableTimeIsNoTime() {
+    describe("custom-a", Map.of("id", "id", "type", "type", "time", "at"));
+
+    assertRefused(send("custom-a", "{\"type\":\"t\",\"id\":null}"), 400, "field id is missing");
+    assertRefused(send("custom-a", "{\"type\":\"t\",\"id\":{}}"), 400, "field id must be 1 to 255");
+    assertRefused(send("custom-a", "{\"id\":1}"), 400, "field type is missing");
+    assertRefused(send("custom-a", "{\"id\":1,\"type\":[]}"), 400, "field type must be a text");
+    send("custom-a", "{\"id\":1,\"type\":\"t\",\"at\":\"2300-01-01T00:00:00Z\"}");
+    assertThat(onlyEvent().time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
+  @Test
+  void aTimestampInTheBodyIsCheckedToo() {
+    describe("custom-a", Map.of("timestamp", "sentAt"));
+
+    assertRefused(send("custom-a", "{\"sentAt\":1772441704000}"), 401, "sentAt is 301 s behind");
+    assertRefused(send("custom-a", "{}"), 401, "sentAt is missing");
+    assertThat(send("custom-a", "{\"sentAt\":1772441705000}").label()).isEqualTo("accepted");
+  }
+
+  @Test
+  void aSourceThatIsRemovedDuringARequestRefusesIt() {
+    describe("custom-a", Map.of());
+    Delivery delivery = delivery("custom-a", signed("{}"), "{}", NOW);
+    organisations.replace(Map.of());
+
+    assertThat(handle(delivery).status()).isEqualTo(401);
+  }
+
+  private static void assertRefused(WebhookResponse response, int status, String detail) {
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.fields().path("detail").asText()).contains(detail);
+  }
+
+  private void describe(String source, Map<String, String> keys) {
+    Map<String, String> description = new TreeMap<>(keys);
+    description.put("signature", "header:X-Signature sha256=");
+    configure(
+        Map.of(
+            "secrets", Map.of(source, List.of("secret")), "sources", Map.of(source, description)));
+  }
+
+  private void configure(Map<String, ?> organisation) {
+    organisations.replace(Map.of("acme", Settings.of(OrganisationConfig.class, organisation)));
+  }
+
+  private static Map<String, String> signed(String body) {
+    return Map.of(
+        "Content-Type",
+        "application/json",
+        "X-Signature",
+        HubSignature.sign(body.getBytes(UTF_8), new Secret("secret")));
+  }
+
+  private WebhookResponse send(String source, String body) {
+    return send(source, signed(body), body, NOW);
+  }
+
+  private WebhookResponse send(
+      String source, Map<String, String> headers, String body, Instant at) {
+    Delivery delivery = delivery(source, headers, body, at);
+    return validator
+        .validateHeaders(source, "acme", delivery.headers(), at)
+        .orElseGet(() -> handle(delivery));
+  }
+
+  private WebhookResponse handle(Delivery delivery) {
+    InFlightRequests.Permit permit = new InFlightRequests(1, 1_000).tryEnter().orElseThrow();
+    return handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(3))).response().join();
+  }
+
+  private static Delivery delivery(
+      String source, Map<String, String> headers, String body, Instant at) {
+    return new Delivery(
+        "acme", source, name -> Optional.ofNullable(headers.get(name)), body.getBytes(UTF_8), at);
+  }
+
+  /** Returns the event that the job makes of the only published record. */
+  private NormalizedEvent onlyEvent() {
+    assertThat(published).hasSize(1);
+    DecodeResult decoded = RecordCodec.decode(RecordCodec.encode(published.get(0)));
+    WebhookRecord record = ((DecodeResult.Decoded) decoded).record();
+    assertThat(record).isEqualTo(published.get(0));
+    NormalizeResult result =
+        new WebhookNormalizer(new Lateness(Duration.ofDays(4))).normalize(record, 0, 0);
+    return ((NormalizeResult.Normalized) result).event();
+  }
+
+  @Override
+  public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
+    published.add(record);
+    return CompletableFuture.completedFuture(new PublishOutcome.Confirmed(0, published.size()));
+  }
+
+  @Override
+  public void close(Duration timeout) {
+    // nothing is open
+  }
+}
