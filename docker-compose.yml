@@ -93,6 +93,7 @@ x-command: &command
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
     - ./conf/worker.yaml:/opt/hookline/conf/worker.yaml:ro
     - ./conf/rules:/opt/hookline/conf/rules:ro
+    - ./conf/tables:/etc/hookline/tables:ro
     - ./conf/demo-catalog.yaml:/opt/hookline/conf/demo-catalog.yaml:ro
     - erasures:/var/lib/hookline/erasures
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"

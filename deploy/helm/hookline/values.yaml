@@ -26,6 +26,8 @@ clickhouse:
   migrationUser: hookline_migration
   # for replicated tables: the name of a cluster with one shard
   cluster: ""
+  # Your own tables, by file name: --set-file 'clickhouse.tables.payments\.sql=payments.sql'
+  tables: {}
 
 redis:
   # Required. redis://host:port, or rediss:// with TLS.

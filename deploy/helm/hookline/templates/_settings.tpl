@@ -130,6 +130,7 @@ admin: http://{{ .Release.Name }}-admin:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084
 gatewayConfig: gateway.yaml
+tables: /etc/hookline-tables
 erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"
   {{- if .Values.cli.erasuresClaim }}

@@ -9,6 +9,12 @@ data:
   installation.yaml: |
     {{- $installation | nindent 4 }}
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "hookline.metadata" (list $ "tables") | nindent 2 }}
+data: {{ toJson .Values.clickhouse.tables }}
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -21,7 +27,7 @@ spec:
       {{- include "hookline.selector" $this | nindent 6 }}
   template:
     metadata:
-      {{- include "hookline.podMetadata" (append $this (toJson (list $installation .Values.gateway.organisations .Values.worker))) | nindent 6 }}
+      {{- include "hookline.podMetadata" (append $this (toJson (list $installation .Values.gateway.organisations .Values.worker .Values.clickhouse.tables))) | nindent 6 }}
     spec:
       {{- include "hookline.pod" $this | nindent 6 }}
       # As a container's first process, sleep ignores SIGTERM.
@@ -40,12 +46,14 @@ spec:
             # where `alerts`, `import` and `reconcile` look for worker.yaml and apis.yaml
             - {name: settings, mountPath: /opt/hookline/conf, readOnly: true}
             - {name: rules, mountPath: /etc/hookline-rules, readOnly: true}
+            - {name: tables, mountPath: /etc/hookline-tables, readOnly: true}
             {{- if .Values.cli.erasuresClaim }}
             - {name: erasures, mountPath: /var/lib/hookline}
             {{- end }}
       volumes:
         {{- include "hookline.volumes" (list $ (list "cli" "gateway" "worker") (list .Values.gateway.secret .Values.worker.secret .Values.kafka.secret)) | nindent 8 }}
         - {name: rules, configMap: {name: {{ .Release.Name }}-rules}}
+        - {name: tables, configMap: {name: {{ .Release.Name }}-tables}}
         {{- with .Values.cli.erasuresClaim }}
         - {name: erasures, persistentVolumeClaim: {claimName: {{ quote . }}}}
         {{- end }}

@@ -13,6 +13,16 @@ data:
   installation.yaml: |
     {{- $installation | nindent 4 }}
 ---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "hookline.metadata" (list $ "migrate-tables") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "-1"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+data: {{ toJson .Values.clickhouse.tables }}
+---
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -39,5 +49,7 @@ spec:
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD") | indent 12 }}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
+            - {name: tables, mountPath: /etc/hookline-tables, readOnly: true}
       volumes:
         {{- include "hookline.volumes" (list $ (list "migrate") (list .Values.kafka.secret)) | nindent 8 }}
+        - {name: tables, configMap: {name: {{ .Release.Name }}-migrate-tables}}

@@ -1,7 +1,7 @@
 # ChartTest's values, over deploy/helm/example-values.yaml.
 image: {tag: "1", pullSecrets: [images]}
 kafka: {secret: kafka}
-clickhouse: {database: metrics, migrationUser: admin, cluster: main}
+clickhouse: {database: metrics, migrationUser: admin, cluster: main, tables: {mine.sql: SELECT 1}}
 redis: {user: hookline}
 outbox: {url: "postgresql://postgres:5432/hookline"}
 s3: {endpoint: "http://minio:9000"}

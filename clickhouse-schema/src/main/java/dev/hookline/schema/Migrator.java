@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,7 +104,9 @@ public final class Migrator {
       try {
         client.execute(sql, migration.fileName() + ", statement " + number);
       } catch (MigrationException e) {
-        if (!migration.isOptional() || !e.getMessage().contains("ACCESS_DENIED")) {
+        // A grant names an unknown user if the creation of that user was denied.
+        String expected = complete ? "ACCESS_DENIED" : "ACCESS_DENIED|UNKNOWN_ROLE";
+        if (!migration.isOptional() || !Pattern.compile(expected).matcher(e.getMessage()).find()) {
           throw e;
         }
         denied.add(client.forServer(sql));

@@ -2,9 +2,11 @@ package dev.hookline.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.schema.own.OwnTables;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -49,6 +51,16 @@ public final class ClickHouseTables {
     }
     ObjectTypes.all().forEach(type -> tables.lines("TRUNCATE TABLE hookline." + type.table()));
     return tables;
+  }
+
+  /** Returns the user's own tables. */
+  public OwnTables own() {
+    return new OwnTables(
+        new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            "hookline"));
   }
 
   /** Runs a query that returns one value. */

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The whole job, from the topic to the tables. */
 class WebhookPipelineIT extends PipelineFixture {
@@ -107,7 +110,12 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
-  void noLossOrDuplicatesAfterRestoringTheSameSavepointTwice() throws Exception {
+  void noLossOrDuplicatesAfterRestoringTheSameSavepointTwice(@TempDir Path folder)
+      throws Exception {
+    Files.writeString(
+        folder.resolve("counts.sql"),
+        "-- every: 1d\nSELECT event_id, count() AS n FROM v_events_with_payloads GROUP BY event_id");
+    assertThat(tables.own().apply(folder)).containsExactly("created hookline_own.counts");
     append(merged("a", threeHoursAgo), merged("b", threeHoursAgo));
     awaitEvents(2);
     String older = job.stop();
@@ -127,6 +135,9 @@ class WebhookPipelineIT extends PipelineFixture {
     // Event c is in two blocks, because it was read again after the restore.
     awaitCountedByHour(5);
     assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
+    assertThat(tables.own().refresh()).isEmpty();
+    assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
+        .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
   }
 
   @Test

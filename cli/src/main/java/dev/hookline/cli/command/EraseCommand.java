@@ -11,6 +11,7 @@ import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.Remainders;
 import dev.hookline.maintenance.erasure.Term;
+import dev.hookline.schema.own.OwnTables;
 import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,6 +90,8 @@ public final class EraseCommand extends InstallationCommand {
       Map<String, Long> rows;
       try (Progress progress = terminal.progress("erase")) {
         rows = erasures.sweep(progress::setStep);
+        progress.setStep("refreshing the own tables");
+        new OwnTables(installation.requireWriter()).refresh().forEach(terminal::log);
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       terminal.print(

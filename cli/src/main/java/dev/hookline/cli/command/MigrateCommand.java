@@ -12,6 +12,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.status.Health;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline migrate}. */
 @Command(
     name = "migrate",
-    description = "Migrate the ClickHouse schema and create the Kafka topics.")
+    description = "Migrate the ClickHouse schema, create the Kafka topics, and apply conf/tables.")
 public final class MigrateCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print one JSON object: done[].")
@@ -39,7 +40,7 @@ public final class MigrateCommand extends InstallationCommand {
     }
     Terminal terminal = context.terminal(json);
     Installation installation = loadInstallation();
-    List<String> done;
+    List<String> done = new ArrayList<>();
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
         URI clickHouse = installation.clickhouse().url();
@@ -50,11 +51,13 @@ public final class MigrateCommand extends InstallationCommand {
             progress);
       }
       progress.setStep("ClickHouse and Kafka");
-      done = Migrations.apply(installation);
+      done.addAll(Migrations.apply(installation));
+      progress.setStep("own tables");
+      done.addAll(Migrations.applyOwnTables(installation));
     }
     done.forEach(terminal::print);
     if (done.isEmpty()) {
-      terminal.print("nothing to do: schema and topics are up to date");
+      terminal.print("nothing to do: schema, topics and own tables are up to date");
     }
     terminal.result(object("done", done));
     return ExitCode.OK;

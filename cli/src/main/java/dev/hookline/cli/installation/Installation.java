@@ -43,6 +43,7 @@ import java.util.Optional;
  * @param sync whether the migrations make a topic with one replica sync each record
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
+ * @param tables the folder with the files of the own tables
  * @param backup where ClickHouse keeps its backups
  * @param erasure where erasures are kept outside ClickHouse
  * @param worker where the worker responds to {@code /readyz}
@@ -60,6 +61,7 @@ public record Installation(
     @Setting("true") boolean sync,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
+    @Setting("tables") Path tables,
     BackupConfig backup,
     ErasureConfig erasure,
     Optional<URI> worker,

@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.own.OwnTables;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -45,6 +46,13 @@ class EraseCommandIT {
         catalog,
         "{organisation: acme, people: {Ada Lovelace: ['github:ada']}, teams: {shop: [Ada Lovelace]}}");
     assertThat(run("catalog", "apply", catalog.toString()).out()).contains("applied");
+    Path tables = Files.createDirectory(home.resolve("tables"));
+    Files.writeString(
+        tables.resolve("pushers.sql"),
+        "-- every: 1d\nSELECT actor_login, JSONExtractString(payload, 'pusher', 'email') AS email FROM v_events_with_payloads");
+    new OwnTables(writer).apply(tables);
+    String pushers = "SELECT * FROM " + writer.database() + "_own.pushers";
+    assertThat(writer.text(pushers, "TSV")).isEqualTo("ada\tal@example.com\n");
 
     CommandRun preview = run("erase", "ada");
     assertThat(preview.exitCode()).as(preview.err()).isOne();
@@ -59,6 +67,7 @@ class EraseCommandIT {
     assertThat(erased.json().at("/rows/catalogs").asInt()).isOne();
     assertThat(erased.json().at("/remainders/0").asText()).isEqualTo("ada_wip");
     assertThat(home.resolve("erasures/erasures.tsv")).exists();
+    assertThat(writer.text(pushers, "TSV")).matches("erased-\\w+\t\\\\N\n");
 
     CommandRun again = run("catalog", "apply", catalog.toString());
     assertThat(again.err()).contains("names an erased person");

@@ -346,6 +346,7 @@ public final class StackSettings {
           writerPassword: "${file:passwords/writer}"
           jobPassword: "${file:passwords/job}"
           migrationPassword: "${file:passwords/migration}"
+        tables: "%s"
         outbox: {url: "%s", password: "${file:passwords/outbox}"}
         backup:
           to: "%s"
@@ -365,6 +366,7 @@ public final class StackSettings {
             sync,
             address("flink"),
             address("clickhouse"),
+            context.conf("tables").toAbsolutePath(),
             outbox(),
             backups(),
             worker(),

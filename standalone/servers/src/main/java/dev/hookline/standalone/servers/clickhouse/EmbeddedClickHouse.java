@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
+import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
@@ -189,14 +190,25 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   @Override
   protected void awaitReady(ChildProcess started) {
-    started.awaitReady("a response from " + httpUrl() + "/ping", this::ping, START_TIMEOUT);
+    try {
+      started.awaitReady("a response from " + httpUrl() + "/ping", this::ping, START_TIMEOUT);
+    } catch (StandaloneException e) {
+      if (started.isAlive()
+          || !OwnTableData.discard(directory.resolve("data"), DATABASE + "_own")) {
+        throw e;
+      }
+      begin();
+    }
   }
 
   private void writeConfiguration() {
     String users = UsersXml.statements(forTests ? "*" : DATABASE, this::passwordOf);
     if (forTests) {
       // A REVOKE needs the name of a database.
-      users = users.replaceAll("(?m)^REVOKE [^;]+;", "") + "GRANT ALL ON *.* TO " + WRITER;
+      users =
+          users.replace("*_own", "*").replaceAll("(?m)^REVOKE [^;]+;", "")
+              + "GRANT ALL ON *.* TO "
+              + WRITER;
     }
     Path conf = directory.resolve("conf");
     try {

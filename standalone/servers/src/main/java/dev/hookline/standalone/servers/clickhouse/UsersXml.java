@@ -21,7 +21,7 @@ final class UsersXml {
 
   private static final Pattern CREATE_USER =
       Pattern.compile(
-          "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY (\\w+) SETTINGS (.+)");
+          "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY '?(\\w+)'? SETTINGS (.+)");
   private static final Pattern ALTER_USER =
       Pattern.compile("ALTER USER (\\w+) MODIFY SETTINGS (.+)");
   private static final Pattern GRANT =
@@ -41,7 +41,8 @@ final class UsersXml {
     String sql =
         Template.read("clickhouse/migration-user.sql")
             + Template.read("clickhouse/V002__users.sql")
-            + Template.read("clickhouse/V029__settings_of_users.sql");
+            + Template.read("clickhouse/V029__settings_of_users.sql")
+            + Template.read("clickhouse/V032__own_tables_and_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(
