@@ -11,6 +11,9 @@
   <Loggers>
     <Logger name="io.javalin" level="warn"/>
     <Logger name="org.eclipse.jetty" level="warn"/>
+    <!-- These two warn of each malformed request, so a stranger could fill the log. -->
+    <Logger name="org.eclipse.jetty.http" level="error"/>
+    <Logger name="org.eclipse.jetty.util.HostPort" level="error"/>
     <Root level="info">
       <AppenderRef ref="stdout"/>
     </Root>

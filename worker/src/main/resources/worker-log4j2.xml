@@ -14,6 +14,9 @@
     <Logger name="org.apache.kafka.clients.NetworkClient" level="error"/>
     <Logger name="io.javalin" level="warn"/>
     <Logger name="org.eclipse.jetty" level="warn"/>
+    <!-- These two warn of each malformed request, so a stranger could fill the log. -->
+    <Logger name="org.eclipse.jetty.http" level="error"/>
+    <Logger name="org.eclipse.jetty.util.HostPort" level="error"/>
     <Logger name="com.zaxxer" level="error"/>
     <Root level="info">
       <AppenderRef ref="stdout"/>

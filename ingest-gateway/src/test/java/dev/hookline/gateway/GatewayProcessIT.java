@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.testing.Admin;
@@ -35,7 +36,10 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,22 @@ class GatewayProcessIT {
    * Attempts at a scenario that must fit into one request timeout, which a slow machine can miss.
    */
   private static final int MAX_ATTEMPTS = 3;
+
+  /** Starts each random word of a stranger. */
+  private static final String STRANGE = "zqx";
+
+  /** Headers that the server itself parses. */
+  private static final List<String> HTTP_HEADERS =
+      List.of(
+          "Accept",
+          "Accept-Encoding",
+          "Content-Length",
+          "Cookie",
+          "Expect",
+          "Forwarded",
+          "Range",
+          "Transfer-Encoding",
+          "Upgrade");
 
   private static Path directory;
 
@@ -259,6 +279,76 @@ class GatewayProcessIT {
     } catch (ConnectException e) {
       return true;
     }
+  }
+
+  @Test
+  void aStrangerAddsNoEntriesLabelsOrLogLines() throws Exception {
+    try (GatewayUnderTest gateway = launch("stranger", config("stranger")).awaitListening()) {
+      Admin admin = new Admin(gateway.adminPort());
+      await("the gateway to be ready").atMost(TIMEOUT).until(admin::isReady);
+      long logLines = gateway.log().lines().count();
+
+      Random random = new Random(1);
+      List<String> requests =
+          Stream.generate(() -> strangersRequest(random)).limit(10_000).toList();
+      requests.parallelStream().forEach(request -> assertRefused(gateway.port(), request));
+
+      String settings = admin.get("/settings").body();
+      String metrics = admin.get("/metrics").body();
+      assertThat(new ObjectMapper().readTree(settings).findValuesAsText("reason"))
+          .containsExactlyInAnyOrder("not-found", "signature-missing", "signature-mismatch");
+      assertThat(admin.metric("hookline_gateway_refusals_total", "")).isGreaterThan(3000);
+      assertThat(metrics.lines().filter(line -> line.contains("source="))).hasSizeLessThan(50);
+      assertThat(settings + metrics + gateway.log()).doesNotContain(STRANGE);
+      // Kafka's client may log a few lines meanwhile.
+      assertThat(gateway.log().lines().skip(logLines)).hasSizeLessThan(10);
+    }
+  }
+
+  private static void assertRefused(int port, String request) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      // Reads no further: after a malformed request, the server may reset the connection.
+      assertThat(new String(socket.getInputStream().readNBytes(10), ISO_8859_1))
+          .as(request)
+          .isEqualTo("HTTP/1.1 4");
+    } catch (IOException e) {
+      throw new AssertionError(request, e);
+    }
+  }
+
+  /** Returns a request with random parts. Some are not valid HTTP. */
+  private static String strangersRequest(Random random) {
+    Supplier<String> word = () -> STRANGE + Long.toHexString(random.nextLong());
+    Function<List<String>, String> oneOf = values -> values.get(random.nextInt(values.size()));
+    String path =
+        oneOf.apply(
+            List.of(
+                "/webhooks/github/acme",
+                "/webhooks/github/acme?" + word.get(),
+                "/webhooks/github/" + word.get(),
+                "/webhooks/custom-" + word.get() + "/acme",
+                "/webhooks/" + word.get() + "/" + word.get(),
+                "/api/" + word.get() + "/deployments",
+                "/webhooks/github/%" + word.get(),
+                "/webhooks/../" + word.get() + "%2F%00?%zz",
+                "/" + word.get()));
+    String header =
+        oneOf.apply(
+            List.of(
+                "X-Hub-Signature-256: sha256=%064x".formatted(random.nextLong()),
+                "X-Hub-Signature-256: " + word.get(),
+                "Authorization: Bearer " + word.get(),
+                "Content-Type: " + word.get() + "; charset=" + word.get(),
+                "Host: " + word.get(),
+                oneOf.apply(HTTP_HEADERS) + ": " + word.get() + "=\";,%",
+                word.get() + ": " + word.get().repeat(random.nextInt(300)),
+                word.get() + " \u0001"));
+    String method = random.nextInt(20) == 0 ? word.get() : "POST";
+    String host = random.nextInt(50) == 0 ? word.get() + ":x:[" : word.get();
+    return "%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\nX-GitHub-Event: %s\r\n%s\r\nContent-Length: 0\r\n\r\n"
+        .formatted(method, path, host, word.get(), header);
   }
 
   @Test
