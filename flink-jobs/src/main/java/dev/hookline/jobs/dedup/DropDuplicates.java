@@ -7,16 +7,23 @@ import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.Predicate;
 import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.state.ListState;
+import org.apache.flink.api.common.state.ListStateDescriptor;
 import org.apache.flink.api.common.state.StateTtlConfig;
 import org.apache.flink.api.common.state.StateTtlConfig.StateVisibility;
 import org.apache.flink.api.common.state.StateTtlConfig.UpdateType;
 import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
+import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.metrics.Counter;
+import org.apache.flink.runtime.state.FunctionInitializationContext;
+import org.apache.flink.runtime.state.FunctionSnapshotContext;
 import org.apache.flink.streaming.api.TimerService;
+import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
@@ -40,10 +47,10 @@ import org.apache.flink.util.OutputTag;
  * repeats an event forever cannot keep its state alive. Expired state is never returned.
  */
 public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent>
-    implements Bootstrappable<String> {
+    implements Bootstrappable<String>, CheckpointedFunction {
   private static final long serialVersionUID = 1L;
 
-  /** Metric: dropped duplicates. */
+  /** Metric: dropped duplicates. It is in the checkpoint, so a restart does not change it. */
   public static final String DROPPED_COUNTER = "dedup_dropped_total";
 
   /** Metric: deliveries with a different body under an existing identity of the same hook. */
@@ -57,6 +64,7 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
   private final DedupHorizon horizon;
   private final OutputTag<Reject> rejects;
   private transient ValueState<FirstDelivery> firstDeliveries;
+  private transient ListState<Long> droppedState;
   private transient Counter droppedTotal;
   private transient Counter conflictTotal;
 
@@ -72,6 +80,21 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
   }
 
   @Override
+  public void initializeState(FunctionInitializationContext context) throws Exception {
+    droppedState =
+        context
+            .getOperatorStateStore()
+            .getListState(new ListStateDescriptor<>("dropped", Types.LONG));
+    droppedTotal = getRuntimeContext().getMetricGroup().counter(DROPPED_COUNTER);
+    droppedState.get().forEach(droppedTotal::inc);
+  }
+
+  @Override
+  public void snapshotState(FunctionSnapshotContext context) throws Exception {
+    droppedState.update(List.of(droppedTotal.getCount()));
+  }
+
+  @Override
   public void open(OpenContext context) {
     ValueStateDescriptor<FirstDelivery> descriptor =
         new ValueStateDescriptor<>(STATE, TypeInformation.of(FirstDelivery.class));
@@ -82,7 +105,6 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
             .cleanupInRocksdbCompactFilter(CLEANUP_QUERY_TIME_AFTER_ENTRIES)
             .build());
     firstDeliveries = getRuntimeContext().getState(descriptor);
-    droppedTotal = getRuntimeContext().getMetricGroup().counter(DROPPED_COUNTER);
     conflictTotal = getRuntimeContext().getMetricGroup().counter(CONFLICT_COUNTER);
   }
 

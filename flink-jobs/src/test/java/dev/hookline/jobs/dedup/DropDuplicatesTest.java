@@ -182,6 +182,21 @@ class DropDuplicatesTest {
     assertThat(harness.extractOutputValues()).hasSize(1);
   }
 
+  @Test
+  void aReplayAfterARestoreCountsEachDuplicateOnce() throws Exception {
+    send(event("a"), event("a").offset(1));
+    OperatorSubtaskState snapshot = harness.snapshot(1, 1);
+    send(event("a").offset(2));
+    harness.close();
+
+    harness = newHarness();
+    harness.initializeState(snapshot);
+    harness.open();
+    send(event("a").offset(2));
+
+    assertThat(counter(DropDuplicates.DROPPED_COUNTER)).isEqualTo(2);
+  }
+
   private void send(TestEvent... events) throws Exception {
     for (TestEvent event : events) {
       harness.processElement(new StreamRecord<>(event.encoded()));
