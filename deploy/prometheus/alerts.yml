@@ -22,6 +22,15 @@ groups:
           summary: The gateway could not accept webhooks of {{ $labels.source }}.
           runbook: Find the cause in 'hookline logs gateway'. Then redeliver GitHub's failed webhooks within 3 days.
 
+      - alert: HooklineSourceUnauthorized
+        # A hint, which should page nobody: a stranger can cause it for a quiet source.
+        expr: hookline_pipeline_unauthorized_sources > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A source that worked now gets only 401.
+          runbook: The page Pipeline names the source and the reason. Fix the secret, then redeliver the failed webhooks.
+
       - alert: HooklineJobStalled
         expr: up{job="hookline-console"} == 1 unless hookline_pipeline_checkpoint_age_seconds < 60
         for: 5m

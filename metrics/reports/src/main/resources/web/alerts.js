@@ -27,11 +27,11 @@ const time = (iso) => iso.slice(5, 19).replace("T", " ");
 const age = (seconds) => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
 
 /** Creates a cell of a ResultTable. Sorting and CSV use the value, and the page shows the view. */
-function cell(value, ...view) {
+export function cell(value, ...view) {
   return { value, text: String(value ?? ""), view: view.length > 0 && view.flat() };
 }
 
-function card(kind, title, about, ...content) {
+export function card(kind, title, about, ...content) {
   const [caption, explainButton] = captionViews({ title, about });
   const actions = element("div", { class: "actions" }, explainButton);
   return element(
@@ -44,7 +44,7 @@ function card(kind, title, about, ...content) {
 }
 
 /** Creates a card with a table. `units` maps the label of each column to its unit. */
-function tableCard(kind, title, about, units, rows) {
+export function tableCard(kind, title, about, units, rows) {
   if (rows.length === 0) {
     return card(kind, title, about, element("p", { class: "empty" }, "None yet"));
   }

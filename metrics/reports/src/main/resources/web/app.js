@@ -8,6 +8,7 @@ import { element, pageTitle, replace, setText } from "./dom.js";
 import { showFilters } from "./filters.js";
 import { panelCard } from "./panel.js";
 import { pipelineCard, watchPipeline } from "./pipeline.js";
+import { refusalCards } from "./refusals.js";
 import { showFirstStep, showSetup } from "./setup.js";
 import { showTracePage, TRACE_PAGES } from "./trace.js";
 
@@ -211,11 +212,11 @@ function showCard(response) {
   else content.append(card);
 }
 
-/** Removes the panels. The pipeline and the alerts stay: they need no data. */
+/** Removes the panels. The pipeline, the refusals and the alerts stay: they need no data. */
 function showMessage(page, text) {
   shownUrl = null;
   setText(scope, "");
-  const kept = page === "pipeline" ? [pipelineCard, alertCards] : [];
+  const kept = page === "pipeline" ? [pipelineCard, refusalCards, alertCards] : [];
   [...content.children].filter((card) => !kept.includes(card)).forEach((card) => card.remove());
   content.append(...kept.filter((card) => !card.isConnected));
   if (text) content.append(element("p", { class: "card wide empty" }, text));

@@ -2,6 +2,7 @@
 import { parameter } from "./url.js";
 import { get, poller } from "./api.js";
 import { captionViews } from "./panel.js";
+import { showRefusals } from "./refusals.js";
 import { element, setText, withPlainTimes } from "./dom.js";
 
 const TIMEOUT_MS = 60_000;
@@ -37,6 +38,7 @@ const [caption, explainButton] = captionViews({
   about:
     "The pipeline of all organisations, now. The gateway counts from its last start. " +
     "It accepts some duplicates that only the job recognises and drops. " +
+    "The job's count survives a restart. " +
     "ClickHouse has a row for each event that was ever stored. A webhook that never arrived is not seen.",
 });
 
@@ -62,6 +64,12 @@ export const pipelineCard = element(
     part("kafka", "Kafka", "keeps each event"),
     arrow({ lag_records: "lag {} events", checkpoint_age_seconds: "checkpoint {} ago" }),
     part("job", "Flink job", "counts each once"),
+    element(
+      "div",
+      { class: "branch job" },
+      arrow({ duplicates_in_job: "{} duplicates" }),
+      part(null, "Job's state", "spots the other duplicates"),
+    ),
     arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected" }),
     part("clickhouse", "ClickHouse", "has the numbers"),
     element(
@@ -100,6 +108,7 @@ function show(status) {
   for (const figure of pipelineCard.querySelectorAll("[data-figure]")) {
     setText(figure, texts[figure.dataset.figure] ?? "–");
   }
+  showRefusals(status);
   setText(problems, (status.problems ?? []).join("\n"));
 }
 

@@ -214,7 +214,7 @@ function showCards(content, cards) {
   if (old.map(({ id }) => id).join() === cards.map(({ id }) => id).join()) {
     cards.forEach((created, i) => replaceIfChanged(old[i], created));
   } else {
-    content.replaceChildren(...content.querySelectorAll("#pipeline, #alerts"), ...cards);
+    content.replaceChildren(...content.querySelectorAll("#pipeline, #refusals, #alerts"), ...cards);
   }
 }
 

@@ -66,8 +66,8 @@ final class StatusApi {
   }
 
   /**
-   * Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. An error may
-   * quote a payload, so it is hidden with people.
+   * Returns the body of {@code /api/pipeline}. Of the gateway's settings, it has only the refusals.
+   * An error may quote a payload, so it is hidden with people.
    *
    * @param org whose facts count; empty for all organisations
    */
@@ -85,6 +85,8 @@ final class StatusApi {
                 .map(facts -> facts.of(org).warnings(people == PeopleVisibility.VISIBLE))
                 .orElse(List.of()),
         "components", components,
+        "refusals", status.gatewaySettings().path("refusals"),
+        "refusalWarnings", status.refusalWarnings(),
         "problems",
             people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),
         "figures", status.figures(),

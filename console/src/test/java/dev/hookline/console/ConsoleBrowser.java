@@ -47,6 +47,9 @@ final class ConsoleBrowser implements AutoCloseable {
       """
           .replace("HTML", HTML);
 
+  private static final String SETTINGS =
+      "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"}], \"refusals\": [%s]}";
+
   private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
   private final List<ConsoleServer> consoles = new ArrayList<>();
   private final Map<PeopleVisibility, Integer> ports = new EnumMap<>(PeopleVisibility.class);
@@ -63,9 +66,14 @@ final class ConsoleBrowser implements AutoCloseable {
     browser.emulate(1360, "light");
     stub =
         new StubServer()
-            .stub("/settings", "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"}]}")
+            .stub("/settings", SETTINGS.formatted(""))
             .stub("/tasks", "[]")
             .stub("/alerts", ALERTS);
+  }
+
+  /** Sets the refusals that the gateway reports, each a JSON object. */
+  void setRefusals(String... entries) {
+    stub.stub("/settings", SETTINGS.formatted(String.join(",", entries)));
   }
 
   Browser browser() {

@@ -194,6 +194,41 @@ class WebPageIT {
   }
 
   @Test
+  void refusalsSayWhatToDoAndOnlyASourceThatWorkedAndGetsOnly401IsAWarning() throws IOException {
+    String event =
+        "INSERT INTO normalized_events (org, source, event_id, received_at) SELECT 'large', '%s', '%d', now() - %2$d";
+    String refusal =
+        """
+        {"org": "large", "source": "%s", "status": 401, "reason": "signature-mismatch", "count": 7,
+         "last": "2026-03-02T14:05:00Z", "consecutive_401s": %d}""";
+    try {
+      List.of("broken", "twice", "works").forEach(source -> run(event.formatted(source, 7200)));
+      run(event.formatted("works", 60));
+      console.setRefusals(
+          refusal.formatted("broken", 3),
+          refusal.formatted("twice", 2),
+          refusal.formatted("works", 3),
+          refusal.formatted("new", 3));
+
+      // A newcomer's organisation has no event yet.
+      console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
+
+      browser.awaitText("#setup-steps", "No event of");
+      browser.awaitText("#refusals", "large/new");
+      assertThat(browser.texts("#refusals tbody tr").get(3))
+          .contains("401 The signature does not match", "2026-03-02 14:05:00", "the same secret");
+      assertThat(browser.texts("#refusals .fact-warnings").get(0))
+          .startsWith("Warning: large/broken gets only 401")
+          .containsOnlyOnce("Warning");
+      console.assertAccessible();
+    } finally {
+      console.setRefusals();
+      run("DELETE FROM normalized_events WHERE org = 'large'");
+      run("DELETE FROM events_by_hour WHERE org = 'large'");
+    }
+  }
+
+  @Test
   void onlyTheOrganisationWhoseFactsAreBehindOrFailedIsWarned() throws IOException {
     String scope =
         "INSERT INTO fact_scopes (org, scope, state, error, version) VALUES ('acme', 'ci/github/0', %s)";

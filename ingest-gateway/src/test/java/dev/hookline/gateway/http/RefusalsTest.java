@@ -15,11 +15,15 @@ import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,6 +136,20 @@ class RefusalsTest {
     wronglySigned().send();
     assertThat(entries()).contains("acme/github 401 signature-mismatch 1");
     assertThat(refusals().findValuesAsText("consecutive_401s")).containsExactly("1", "0", "1");
+  }
+
+  @Test
+  void theWebPageAndTheDocsExplainEveryReason() throws IOException {
+    Path root = Path.of(System.getProperty("hookline.root"));
+    String page =
+        Files.readString(root.resolve("metrics/reports/src/main/resources/web/refusals.js"));
+    String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
+
+    // Another method than POST is no delivery.
+    for (Problem problem : EnumSet.complementOf(EnumSet.of(Problem.METHOD_NOT_ALLOWED))) {
+      assertThat(page).containsPattern("\n  \"?" + problem.label() + "\"?: \\[");
+      assertThat(docs).contains("`" + problem.label() + "`");
+    }
   }
 
   private void configureOnly(String org, String source) {

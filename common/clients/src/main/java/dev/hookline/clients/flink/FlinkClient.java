@@ -222,23 +222,23 @@ public final class FlinkClient {
   }
 
   /**
-   * Returns the source's metric {@code pendingRecords}. It exists once the source has read a
-   * record. Flink fetches metrics after a request, so the value is that of the previous request.
+   * Returns the sum of an operator's metric over its subtasks. Flink fetches metrics after a
+   * request, so the value is that of the previous request.
    */
-  public FlinkResult<Long> pendingRecords() {
+  public FlinkResult<Long> sumOfMetric(String metric) {
     return attempt(
         () -> {
           String job = jobPath();
-          String metrics =
-              job + "/vertices/" + get(job).at("/vertices/0/id").asText() + "/subtasks/metrics";
-          for (String name : get(metrics).findValuesAsText("id")) {
-            if (name.endsWith(".pendingRecords")) {
-              JsonNode sums =
-                  get(metrics + "?agg=sum&get=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
-              return required(sums.at("/0/sum"), "metric pendingRecords").asLong();
+          for (JsonNode vertex : get(job).path("vertices")) {
+            String path = job + "/vertices/" + vertex.path("id").asText() + "/subtasks/metrics";
+            for (String name : get(path).findValuesAsText("id")) {
+              if (name.endsWith("." + metric)) {
+                String query = "?agg=sum&get=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
+                return required(get(path + query).at("/0/sum"), "metric " + metric).asLong();
+              }
             }
           }
-          throw new IOException("the metric pendingRecords is not available yet");
+          throw new IOException("the metric " + metric + " is not available yet");
         });
   }
 

@@ -1,11 +1,14 @@
 package dev.hookline.clients.status;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** Reads the row counts, the free disk space, the progress of the facts and the latest audit. */
 record ClickHouseProbe(ClickHouseClient clickHouse) {
@@ -23,6 +26,16 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       FROM internal_events_unmerged
       """;
 
+  private static final int MIN_CONSECUTIVE_401S = 3;
+
+  private static final String QUIET_SOURCES =
+      """
+      SELECT org, source, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') AS last
+      FROM internal_events_unmerged GROUP BY org, source
+      HAVING max(received_at) < now() - INTERVAL 1 HOUR ORDER BY org, source""";
+
+  private record QuietSource(String org, String source, String last) {}
+
   private record Stored(
       long rows,
       long age,
@@ -38,6 +51,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       warnOfFullDisk(status);
       new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
+      warnOfUnauthorizedSources(status);
       status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
       // The error code depends on the file: 107 for a column, 1001 for its marks.
@@ -68,6 +82,27 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
               free / 1e9,
               size / 1e9));
     }
+  }
+
+  /** Warns of each source that worked and now gets only 401. It needs the gateway's refusals. */
+  private void warnOfUnauthorizedSources(Status status) {
+    Set<String> refused = new HashSet<>();
+    for (JsonNode entry : status.gatewaySettings.path("refusals")) {
+      if (entry.path("consecutive_401s").asLong() >= MIN_CONSECUTIVE_401S) {
+        refused.add(entry.path("org").asText() + "/" + entry.path("source").asText());
+      }
+    }
+    if (!refused.isEmpty()) {
+      for (QuietSource quiet : clickHouse.list(Sql.of(QUIET_SOURCES), QuietSource.class)) {
+        if (refused.contains(quiet.org() + "/" + quiet.source())) {
+          status.refusalWarnings.add(
+              "%s/%s gets only 401, and its last event is from %s: see docs/operate/troubleshooting.md#refused-deliveries"
+                  .formatted(quiet.org(), quiet.source(), quiet.last()));
+        }
+      }
+    }
+    status.set(Figure.UNAUTHORIZED_SOURCES, status.refusalWarnings.size());
+    status.warnings.addAll(status.refusalWarnings);
   }
 
   private void readFacts(Status status) {

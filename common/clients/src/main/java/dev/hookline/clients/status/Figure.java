@@ -16,6 +16,7 @@ public enum Figure {
   DISK_FREE_BYTES,
   DISK_SIZE_BYTES,
   DUPLICATES,
+  DUPLICATES_IN_JOB,
   FACTS_AGE_SECONDS,
   FAILED_SCOPES,
   JOB_BLOCKED,
@@ -30,7 +31,8 @@ public enum Figure {
   ROWS_PER_SECOND,
   RUNNING_SECONDS,
   SKIPPED_BLOCKS,
-  TOO_LARGE;
+  TOO_LARGE,
+  UNAUTHORIZED_SOURCES;
 
   /** Returns the name used in JSON and metrics, such as {@code lag_records}. */
   @JsonValue

@@ -4,10 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reads the gateway's responses since its start, its settings, and its view of Kafka, Redis and the
@@ -16,9 +13,7 @@ import java.util.regex.Pattern;
 record GatewayProbe(Optional<URI> gateway, URI admin) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Pattern RESPONSES =
-      Pattern.compile(
-          "(?m)^hookline_gateway_responses_seconds_count\\{.*outcome=\"([^\"]+)\".*} (\\S+)$");
+  private static final String RESPONSES = "hookline_gateway_responses_seconds_count{outcome=";
 
   void readInto(Status status) {
     Health ready = Health.ofHttp(admin, "/readyz");
@@ -31,7 +26,9 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
     }
     try {
       String metrics = Health.get(admin, "/metrics").body();
-      readResponses(metrics, status);
+      status.set(Figure.ACCEPTED, sum(metrics, RESPONSES + "\"accepted\""));
+      status.set(Figure.DUPLICATES, sum(metrics, RESPONSES + "\"duplicate\""));
+      status.set(Figure.REFUSED, sum(metrics, "hookline_gateway_refusals_total{"));
       readStores(metrics, ready, status);
       readSettings(JSON.readTree(Health.get(admin, "/settings").body()), status);
     } catch (IOException e) {
@@ -39,20 +36,13 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
     }
   }
 
-  private static void readResponses(String metrics, Status status) {
-    List.of(Figure.ACCEPTED, Figure.DUPLICATES, Figure.REFUSED)
-        .forEach(figure -> status.set(figure, 0));
-    for (Matcher count = RESPONSES.matcher(metrics); count.find(); ) {
-      Figure figure =
-          switch (count.group(1)) {
-            case "accepted" -> Figure.ACCEPTED;
-            case "duplicate" -> Figure.DUPLICATES;
-            default -> Figure.REFUSED;
-          };
-      if (!count.group(1).equals("handshake")) {
-        status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
-      }
-    }
+  /** Adds up the series of a metric whose name and labels start with the prefix. */
+  private static long sum(String metrics, String prefix) {
+    return metrics
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
   }
 
   /** Reads the health of each store. With an outbox, a gateway is ready even if Kafka is down. */

@@ -20,6 +20,7 @@ public final class Status {
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
   final List<String> warnings = new ArrayList<>();
+  final List<String> refusalWarnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
   Instant completeUntil = Instant.EPOCH;
   boolean clickHouseLostFiles;
@@ -90,6 +91,11 @@ public final class Status {
    */
   public JsonNode workerTasks() {
     return workerTasks;
+  }
+
+  /** Returns one line for each source that worked and now gets only 401. */
+  public List<String> refusalWarnings() {
+    return refusalWarnings;
   }
 
   /** Returns one line for each component that is not up. */

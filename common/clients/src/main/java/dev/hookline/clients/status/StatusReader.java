@@ -33,6 +33,8 @@ public record StatusReader(
     Optional<URI> worker) {
 
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
+  private static final String PENDING = "pendingRecords";
+  private static final String DROPPED = "dedup_dropped_total";
 
   /** Queries every component. */
   public Status read() {
@@ -40,8 +42,8 @@ public record StatusReader(
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // The job comes first and its sinks last: Flink fetches their metrics in between.
     readJob(client, status);
-    new ClickHouseProbe(clickHouse).readInto(status);
     new GatewayProbe(gateway, admin).readInto(status);
+    new ClickHouseProbe(clickHouse).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
     // Like the topic, the tables are checked only for the command: the web page reads too often.
     if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {
@@ -77,7 +79,8 @@ public record StatusReader(
         .ifPresent(age -> status.set(Figure.CHECKPOINT_AGE_SECONDS, age));
     client.sourceUptime().value().ifPresent(uptime -> status.set(Figure.RUNNING_SECONDS, uptime));
     if (kafka.isEmpty()) {
-      client.pendingRecords().value().ifPresent(lag -> status.set(Figure.LAG_RECORDS, lag));
+      client.sumOfMetric(PENDING).value().ifPresent(lag -> status.set(Figure.LAG_RECORDS, lag));
+      client.sumOfMetric(DROPPED).value().ifPresent(n -> status.set(Figure.DUPLICATES_IN_JOB, n));
     }
   }
 

@@ -110,6 +110,17 @@ class FlinkClientTest {
         .containsOnly(new FlinkClient.SubtaskMetric("sink.t", "wanted", "7"));
   }
 
+  @Test
+  void aMetricIsSummedOverTheSubtasksOfTheVertexThatHasIt() {
+    String path = "/jobs/j1/vertices/v2/subtasks/metrics";
+    server.stub("/jobs/j1/vertices/v1/subtasks/metrics", "[]").stub(path, "[]");
+    assertThat(client.sumOfMetric("dedup_dropped_total").value()).isEmpty();
+
+    server.stub(path, "[{\"id\":\"dedup.dedup_dropped_total\"}]");
+    server.stub(path + "?agg=sum&get=dedup.dedup_dropped_total", "[{\"sum\":292.0}]");
+    assertThat(client.sumOfMetric("dedup_dropped_total").value()).contains(292L);
+  }
+
   private static String metrics(Stream<String> ids) {
     return ids.map("{\"id\":\"%s\",\"value\":\"7\"}"::formatted).toList().toString();
   }

@@ -1,0 +1,90 @@
+// The deliveries that the gateway refused, each with its cause and what to do.
+import { card, cell, tableCard } from "./alerts.js";
+import { element, replaceIfChanged, withPlainTimes } from "./dom.js";
+
+const TITLE = "Refused deliveries";
+const ABOUT =
+  "Since the gateway's start; with several gateways, this shows one of them. " +
+  "Nothing of a refused request is stored, so send it again after the fix. " +
+  "The response, which most senders show, has the details. " +
+  "Anyone who knows a URL can raise its counts.";
+const SEND_AGAIN = "Send the delivery again.";
+
+/** The cause and the fix for each of the gateway's reasons. */
+const REASONS = {
+  "signature-missing": [
+    "No signature",
+    "Set the secret at the sender. If it has one, check that the URL names this sender's source, " +
+      "and that a source of your own names the right header.",
+  ],
+  "signature-mismatch": [
+    "The signature does not match",
+    "The sender and the gateway probably have different secrets. Set the same secret on both sides, " +
+      "without spaces or quotes. If they are equal, check that the secret has not expired, that no proxy " +
+      "changes the body, and that a source of your own describes the signed text correctly.",
+  ],
+  "signature-timestamp": [
+    "The timestamp is over 5 minutes off",
+    "Check the clocks of the sender and the gateway. A recorded request must be signed again.",
+  ],
+  unidentified: [
+    "No event id or type",
+    "The response names the missing header or field. For a source of your own, correct “id” and “type”.",
+  ],
+  "malformed-body": ["The body is not a JSON object", "Send one JSON object in each request."],
+  "invalid-report": ["The report is invalid", "Correct the field that the response names."],
+  "media-type": [
+    "Unsupported content type",
+    "Send application/json or a form, without compression.",
+  ],
+  "not-found": [
+    "Unknown URL",
+    "Send to /webhooks/SOURCE/ORGANISATION. “hookline status --all” lists those with a secret, " +
+      "and “hookline connect” adds one. Scanners cause this too.",
+  ],
+  "too-large": ["The body is too large", "Send at most 25 MiB. The response names the limit."],
+  rate: ["Over the rate limit", "Send more slowly, or raise the organisation's “rateLimit”."],
+  "slow-body": ["The body took too long", "Check the network and any proxy."],
+  interrupted: ["The body ended too early", "Check the network and any proxy."],
+  busy: ["The gateway was busy or stopping", `${SEND_AGAIN} If this recurs, raise its “limits”.`],
+  "not-confirmed": ["Kafka did not confirm", `Check Kafka with “hookline status”. ${SEND_AGAIN}`],
+  internal: ["Internal error", `“hookline logs gateway” has the cause. ${SEND_AGAIN}`],
+};
+
+export const refusalCards = element("div", { id: "refusals", class: "cards" });
+
+function refusalRow({ org, source, status, reason, count, last }) {
+  const [cause, fix] = REASONS[reason] ?? [reason, ""];
+  return [
+    cell(org ? `${org}/${source}` : "any other URL"),
+    cell(`${status} ${cause}`),
+    cell(count, count.toLocaleString("en")),
+    { ...cell(last), text: last.slice(0, 19).replace("T", " ") },
+    cell(fix),
+  ];
+}
+
+function refusalCard(refusals) {
+  if (!refusals) {
+    const unknown = element("p", { class: "empty" }, "Unknown: the gateway does not report them");
+    return card("wide", TITLE, ABOUT, unknown);
+  }
+  return tableCard(
+    "wide",
+    TITLE,
+    ABOUT,
+    { source: null, response: null, requests: "NUMBER", "last (UTC)": null, "what to do": null },
+    [...refusals].sort((a, b) => new Date(b.last) - new Date(a.last)).map(refusalRow),
+  );
+}
+
+/** Shows the refusals of /api/pipeline, the latest first. */
+export function showRefusals({ refusals, refusalWarnings = [] }) {
+  const created = refusalCard(refusals);
+  const warnings = refusalWarnings.map((text) => `Warning: ${withPlainTimes(text)}`);
+  created
+    .querySelector(".title + p")
+    .after(element("p", { class: "fact-warnings" }, warnings.join("\n")));
+  if (refusalCards.firstChild) replaceIfChanged(refusalCards.firstChild, created);
+  else refusalCards.append(created);
+}
