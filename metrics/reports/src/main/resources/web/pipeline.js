@@ -109,7 +109,7 @@ function show(status) {
     setText(figure, texts[figure.dataset.figure] ?? "–");
   }
   showRefusals(status);
-  setText(problems, (status.problems ?? []).join("\n"));
+  setText(problems, [...(status.problems ?? []), ...(status.viewWarnings ?? [])].join("\n"));
 }
 
 export const watchPipeline = poller(async (isOutdated) => {

@@ -90,6 +90,7 @@ final class StatusApi {
         "problems",
             people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),
         "figures", status.figures(),
+        "viewWarnings", status.viewWarnings(),
         "texts",
             status.figures().keySet().stream()
                 .collect(Collectors.toMap(Figure::label, status::text)));

@@ -18,8 +18,11 @@ import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.flink.api.connector.sink2.Sink;
 
 /**
@@ -43,6 +46,9 @@ public record WebhookSinks(
    */
   private static final int PARALLEL_INSERTS = 2;
 
+  /** Hookline's materialized views. A user's view that may be inexact is only a warning. */
+  static final Set<String> STRICT_VIEWS = Set.of("fill_events_by_hour");
+
   /** Long enough that only checkpoints flush objects. An earlier flush would only add inserts. */
   private static final Duration OBJECT_FLUSH_INTERVAL = Duration.ofMinutes(1);
 
@@ -54,7 +60,7 @@ public record WebhookSinks(
    */
   public static WebhookSinks of(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();
-    return new WebhookSinks(
+    ClickHouseSink<EncodedEvent> events =
         WebhookSinks.<EncodedEvent>sinkBuilder(
                 server, EventRows.TABLE, EventRows.SCHEMA, EncodedEvent::write)
             .partitionedBy(EventRows.PARTITION_BY, EncodedEvent::month)
@@ -62,22 +68,31 @@ public record WebhookSinks(
             .maxBlockBytes(EventRows.MAX_BLOCK_BYTES)
             .parallelInserts(PARALLEL_INSERTS)
             .maxUncommittedBytes(server.maxUncommitted().bytes())
-            .build(),
-        objectSink(server),
+            .build();
+    ClickHouseSink<PersonHour> hours =
         WebhookSinks.<PersonHour>sinkBuilder(
                 server, HourRows.TABLE, HourRows.SCHEMA, HourRows::write)
             .partitionedBy(HourRows.PARTITION_BY, HourRows::partition)
-            .build(),
+            .build();
+    ClickHouseSink<Reject> rejects =
         WebhookSinks.<Reject>sinkBuilder(
                 server, RejectRows.TABLE, RejectRows.SCHEMA, RejectRows::write)
             .unpartitioned()
             .maxBlockBytes(RejectRows.MAX_BLOCK_BYTES)
-            .build(),
+            .build();
+    Map<String, ClickHouseSink<byte[]>> objects = objectSinks(server);
+    List<ClickHouseSink<?>> all = new ArrayList<>(List.of(events, hours, rejects));
+    all.addAll(objects.values());
+    return new WebhookSinks(
+        events,
+        new ObjectSink(new HashMap<>(objects), all),
+        hours,
+        rejects,
         DeadLetters.sink(config.kafka()));
   }
 
-  private static ObjectSink objectSink(JobConfig.ClickHouse server) {
-    Map<String, Sink<byte[]>> tables = new HashMap<>();
+  private static Map<String, ClickHouseSink<byte[]>> objectSinks(JobConfig.ClickHouse server) {
+    Map<String, ClickHouseSink<byte[]>> tables = new HashMap<>();
     for (ObjectType type : ObjectTypes.all()) {
       TableSchema schema = ObjectRows.mapping(type).schema();
       tables.put(
@@ -89,7 +104,7 @@ public record WebhookSinks(
               .flushInterval(OBJECT_FLUSH_INTERVAL)
               .build());
     }
-    return new ObjectSink(tables);
+    return tables;
   }
 
   /** Returns a builder with the shared settings and at-least-once delivery. */
@@ -105,6 +120,7 @@ public record WebhookSinks(
         .table(table)
         .schema(schema)
         .rowMapper(mapper)
+        .strictViews(STRICT_VIEWS)
         .flushInterval(server.flushInterval())
         .retryBudget(server.retryBudget())
         .requestTimeout(JobConfig.ClickHouse.REQUEST_TIMEOUT)

@@ -56,7 +56,7 @@ class ObjectSinkTest {
         .forEach(type -> tables.put(type.table(), context -> writer(type.table(), failingTable)));
     var harness =
         new OneInputStreamOperatorTestHarness<>(
-            new SinkWriterOperatorFactory<>(new ObjectSink(tables)));
+            new SinkWriterOperatorFactory<>(new ObjectSink(tables, List.of())));
     try {
       harness.open();
       for (EncodedEvent event : events) {

@@ -1,7 +1,11 @@
 package dev.hookline.jobs.objects;
 
+import dev.hookline.config.Periodic;
 import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.sink.clickhouse.ClickHouseSink;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.api.connector.sink2.SinkWriter;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
@@ -26,13 +32,24 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
  * table costs nothing. A checkpoint flushes several tables at a time.
  *
  * @param tables a sink without state or committer for each object table, by the table's name
+ * @param watched the sinks whose inexact views this sink reports to {@code hookline status}, in the
+ *     gauge {@code inexactViews}. The writer of a table cannot, because an idle table has none.
  */
-public record ObjectSink(Map<String, Sink<byte[]>> tables) implements Sink<EncodedEvent> {
+public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?>> watched)
+    implements Sink<EncodedEvent> {
   private static final int MAX_PARALLEL_FLUSHES = 4;
+
+  /** Flink drops a gauge of more than 64 KB. */
+  private static final int MAX_REPORTED_VIEWS = 20;
 
   @Override
   public SinkWriter<EncodedEvent> createWriter(WriterInitContext context) {
-    return new Writer(tables, context);
+    Writer writer = new Writer(tables, context);
+    if (context.getTaskInfo().getIndexOfThisSubtask() == 0) {
+      context.metricGroup().gauge("inexactViews", () -> writer.inexactViews);
+      Periodic.schedule(writer.viewChecks, Duration.ofMinutes(1), () -> writer.checkViews(watched));
+    }
+    return writer;
   }
 
   @SuppressWarnings("try") // SinkWriter.close() throws Exception
@@ -44,6 +61,9 @@ public record ObjectSink(Map<String, Sink<byte[]>> tables) implements Sink<Encod
     private final ExecutorService flushThreads =
         Executors.newFixedThreadPool(
             MAX_PARALLEL_FLUSHES, new ExecutorThreadFactory("objects-flush"));
+    private final ScheduledExecutorService viewChecks =
+        Executors.newSingleThreadScheduledExecutor(new ExecutorThreadFactory("view-check"));
+    private volatile String inexactViews = "";
 
     Writer(Map<String, Sink<byte[]>> tables, WriterInitContext initContext) {
       this.tables = tables;
@@ -92,8 +112,23 @@ public record ObjectSink(Map<String, Sink<byte[]>> tables) implements Sink<Encod
       unflushed.clear();
     }
 
+    private void checkViews(List<ClickHouseSink<?>> sinks) {
+      try {
+        List<String> views = new ArrayList<>();
+        for (ClickHouseSink<?> sink : sinks) {
+          views.addAll(sink.inexactViews());
+        }
+        inexactViews = views.stream().limit(MAX_REPORTED_VIEWS).collect(Collectors.joining("\n"));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e); // the gauge keeps its last value
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+
     @Override
     public void close() throws Exception {
+      viewChecks.shutdownNow();
       flushThreads.shutdownNow();
       IOUtils.closeAll(writers.values());
     }

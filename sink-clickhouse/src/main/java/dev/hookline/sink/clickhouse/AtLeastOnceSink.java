@@ -1,7 +1,9 @@
 package dev.hookline.sink.clickhouse;
 
+import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.io.IOException;
+import java.util.List;
 import org.apache.flink.api.connector.sink2.SinkWriter;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
@@ -22,6 +24,11 @@ record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T>
   @Override
   public RowValidator<T> validator() {
     return writers.validator();
+  }
+
+  @Override
+  public List<String> inexactViews() throws IOException, InterruptedException {
+    return CheckedConnection.inexactViews(writers.settings());
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.hookline.sink.clickhouse;
 
+import java.io.IOException;
+import java.util.List;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
 
@@ -43,4 +45,12 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
 
   /** Returns a new validator with this sink's schema and limits, for use in any other function. */
   RowValidator<T> validator();
+
+  /**
+   * Asks the server which views outside {@link ClickHouseSinkBuilder#strictViews} may be inexact.
+   *
+   * @return one message for each view, with its name and the reason
+   * @throws IOException if a query fails; it is not retried
+   */
+  List<String> inexactViews() throws IOException, InterruptedException;
 }

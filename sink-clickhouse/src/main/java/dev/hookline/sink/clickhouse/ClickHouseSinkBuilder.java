@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.flink.util.OutputTag;
 
@@ -33,6 +34,7 @@ public final class ClickHouseSinkBuilder<T> {
   private String partitionExpression;
   private PartitionKey<T> partitionKey;
   private DeliveryMode deliveryMode;
+  private Set<String> strictViews;
   private OutputTag<InvalidRow<T>> invalidRows;
   private String rejectedBlocksDirectory = "";
   private int maxBlockRows = BlockLimits.DEFAULT.maxRows();
@@ -135,6 +137,16 @@ public final class ClickHouseSinkBuilder<T> {
   /** Sets the delivery guarantee. */
   public ClickHouseSinkBuilder<T> deliveryMode(DeliveryMode deliveryMode) {
     this.deliveryMode = deliveryMode;
+    return this;
+  }
+
+  /**
+   * Validates only these materialized views of the table's database on startup; by default all
+   * views. Any other view may count a block twice or miss it: see {@link
+   * ClickHouseSink#inexactViews()}.
+   */
+  public ClickHouseSinkBuilder<T> strictViews(Set<String> names) {
+    this.strictViews = Set.copyOf(names);
     return this;
   }
 
@@ -242,7 +254,7 @@ public final class ClickHouseSinkBuilder<T> {
         new SinkSettings(
             new ConnectionSettings(
                 endpoint, user, password, requestTimeout, serverSettings, caCertificate),
-            new TargetTable(database, table, schema, partitionExpression),
+            new TargetTable(database, table, schema, partitionExpression, strictViews),
             deliveryMode,
             BlockLimits.of(maxBlockRows, maxBlockBytes),
             RetryPolicy.withBudget(retryBudget),

@@ -2,10 +2,12 @@ package dev.hookline.sink.clickhouse;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlockSerializer;
+import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
 import dev.hookline.sink.clickhouse.internal.commit.BlockCommitter;
 import dev.hookline.sink.clickhouse.internal.commit.PreCommitTopology;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.io.IOException;
+import java.util.List;
 import java.util.UUID;
 import org.apache.flink.api.connector.sink2.Committer;
 import org.apache.flink.api.connector.sink2.CommitterInitContext;
@@ -63,6 +65,11 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id)
   @Override
   public RowValidator<T> validator() {
     return writers.validator();
+  }
+
+  @Override
+  public List<String> inexactViews() throws IOException, InterruptedException {
+    return CheckedConnection.inexactViews(writers.settings());
   }
 
   @Override

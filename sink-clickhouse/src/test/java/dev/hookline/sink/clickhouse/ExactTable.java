@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * A replay-safe table of numbered rows with two materialized views, and assertions for all three.
@@ -86,6 +87,27 @@ final class ExactTable {
   /** From now on the view throws. */
   void breakView() {
     run("INSERT INTO $t_switch VALUES (0, 1)");
+  }
+
+  /** Adds a view of each kind that the sink refuses by default, and names it {@code $t_user_…}. */
+  void addInexactViews() {
+    String view = "CREATE MATERIALIZED VIEW $t_user_";
+    String sum = " ENGINE = SummingMergeTree ORDER BY k AS SELECT 1 AS k, count() AS c FROM ";
+    run(view + "sum" + sum + "$t");
+    run(view + "chained" + sum + "$t_totals");
+    run(view + "memory ENGINE = Memory AS SELECT n FROM $t");
+    run(
+        view
+            + "no_window ENGINE = ReplacingMergeTree ORDER BY ingest_block AS SELECT ingest_block,"
+            + " count() AS c FROM $t GROUP BY ingest_block");
+    run("CREATE TABLE $t_null (n UInt64) ENGINE = Null");
+    run("CREATE MATERIALIZED VIEW $t_to_null TO $t_null AS SELECT n FROM $t");
+    run(view + "after_null" + sum + "$t_null");
+  }
+
+  /** Like {@link #sink(String)}, but only the two views of this class must be exact. */
+  ClickHouseSinkBuilder<Long> tolerantSink(String endpoint) {
+    return sink(endpoint).strictViews(Set.of(name + "_mv", name + "_to_objects"));
   }
 
   /** Prepares both views for {@link #slowDownViews}. */

@@ -125,7 +125,13 @@ class ServerFaultsIT {
     Checkpoint ofTable = commit(table, 400);
     Checkpoint ofWithoutViews = commit(withoutViews, 400);
     Checkpoint ofWithoutParts = commit(withoutParts, 3);
+    ExactTable withInexactViews = SERVER.newTable();
+    withInexactViews.addInexactViews();
+    ClickHouseSinkBuilder<Long> tolerant = withInexactViews.tolerantSink(proxy.httpUrl());
+    Checkpoint ofTolerant = commit(tolerant, 400);
     new PowerCut()
+        .losingTokens(withInexactViews)
+        .losingParts(withInexactViews, "_totals")
         .losingTokens(table)
         .losingTokens(withoutViews)
         .losingParts(withoutViews, "_totals")
@@ -136,7 +142,9 @@ class ServerFaultsIT {
     restore(table, ofTable);
     restore(withoutViews, ofWithoutViews);
     restore(withoutParts, ofWithoutParts);
+    SinkHarness.restore(tolerant, ofTolerant).close();
 
+    withInexactViews.assertExact(400);
     table.assertExact(400);
     withoutViews.assertExact(400);
     assertThat(withoutParts.rows()).isEqualTo(3);
@@ -273,7 +281,12 @@ class ServerFaultsIT {
   }
 
   private Checkpoint commit(ExactTable target, long rows) throws Exception {
-    try (SinkHarness sink = SinkHarness.start(target.sink(proxy.httpUrl()))) {
+    return commit(target.sink(proxy.httpUrl()), rows);
+  }
+
+  private static Checkpoint commit(ClickHouseSinkBuilder<Long> builder, long rows)
+      throws Exception {
+    try (SinkHarness sink = SinkHarness.start(builder)) {
       sink.write(0, rows);
       Checkpoint checkpoint = sink.barrier(1);
       sink.complete(1);

@@ -75,7 +75,7 @@ public final class TestServer implements AutoCloseable {
 
   /** Describes a target table in the test's database. */
   public TargetTable target(String table, TableSchema schema, String partitionExpression) {
-    return new TargetTable(database, table, schema, partitionExpression);
+    return new TargetTable(database, table, schema, partitionExpression, null);
   }
 
   /** Creates a connection for inserts into {@code target}. */

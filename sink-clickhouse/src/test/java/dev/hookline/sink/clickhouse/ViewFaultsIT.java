@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.flink.streaming.runtime.operators.sink.SinkWriterOperatorFactory;
+import org.apache.flink.streaming.util.OneInputStreamOperatorTestHarness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +129,96 @@ class ViewFaultsIT {
     SinkHarness.restore(sink(), completed).close();
 
     table.assertExact(600);
+  }
+
+  @Test
+  void namesEachInexactViewUntilItIsDroppedAndRefusesOnlyStrictOnes() throws Exception {
+    table.addInexactViews();
+    table.run(
+        "CREATE MATERIALIZED VIEW $t_refreshed REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS"
+            + " SELECT count() AS c FROM $t");
+    ClickHouseSink<Long> tolerant = tolerantSink().build();
+
+    assertThat(names(tolerant))
+        .containsExactlyInAnyOrder("sum", "chained", "memory", "no_window", "after_null");
+    table.run("DROP VIEW $t_user_sum");
+    assertThat(names(tolerant)).hasSize(4).doesNotContain("sum");
+
+    assertThatThrownBy(() -> SinkHarness.start(sink()))
+        .isInstanceOf(TargetValidationException.class)
+        .hasMessageContaining("_user_chained");
+    table.run("ALTER TABLE $t_totals MODIFY SETTING non_replicated_deduplication_window = 0");
+    assertThatThrownBy(() -> SinkHarness.start(tolerantSink()))
+        .hasMessageContaining(table.name() + "_mv")
+        .hasMessageNotContaining("_user_");
+  }
+
+  @Test
+  void aViewOutsideTheStrictOnesBlocksInsertsIfItLacksItsTarget() throws Exception {
+    table.run("CREATE TABLE $t_gone (n UInt64) ENGINE = Memory");
+    table.run("CREATE MATERIALIZED VIEW $t_orphan TO $t_gone AS SELECT n FROM $t");
+    table.run("DROP TABLE $t_gone SYNC");
+    Checkpoint completed;
+    try (SinkHarness sink = SinkHarness.start(tolerantSink())) {
+      sink.write(0, 1);
+      completed = sink.barrier(1);
+
+      assertThatThrownBy(() -> sink.complete(1))
+          .isInstanceOf(BlockNotWrittenException.class)
+          .hasMessageContaining(table.name() + "_orphan");
+    }
+    table.run("DROP VIEW $t_orphan");
+    SinkHarness.restore(tolerantSink(), completed).close();
+
+    table.assertExact(1);
+  }
+
+  /**
+   * The job's user may not read the disks. A table with a version needs no window for its own sake.
+   */
+  @Test
+  void atLeastOnceWritesDespiteASumAndAViewThatTheUserMayNotRun() throws Exception {
+    table.run(
+        "CREATE TABLE $t_versioned AS $t ENGINE = ReplacingMergeTree(v) PARTITION BY toYYYYMM(at)"
+            + " ORDER BY n SETTINGS non_replicated_deduplication_window = 0");
+    String view =
+        "CREATE MATERIALIZED VIEW $t_user_%s ENGINE = %s ORDER BY n AS SELECT n, v FROM $t_versioned";
+    table.run(view.formatted("exact", "ReplacingMergeTree(v)"));
+    table.run(view.formatted("sum", "SummingMergeTree"));
+    table.run(
+        view.formatted("denied", "ReplacingMergeTree(v)")
+            + " WHERE n NOT IN (SELECT total_space FROM system.disks)");
+    ClickHouseSink<Long> sink =
+        sink()
+            .user("hookline_job")
+            .password(SERVER.engine().passwordOf(Password.JOB))
+            .table(table.name() + "_versioned")
+            .deliveryMode(DeliveryMode.AT_LEAST_ONCE)
+            .strictViews(Set.of())
+            .build();
+    var writer =
+        new OneInputStreamOperatorTestHarness<>(new SinkWriterOperatorFactory<Long, Void>(sink));
+    try {
+      writer.open();
+      writer.processElement(1L, 0);
+      writer.prepareSnapshotPreBarrier(1);
+    } finally {
+      writer.close();
+    }
+
+    assertThat(table.number("SELECT count() FROM $t_user_denied")).isOne();
+    assertThat(names(sink)).containsExactlyInAnyOrder("denied", "sum");
+  }
+
+  /** Returns what follows {@code _user_} in each message. */
+  private static List<String> names(ClickHouseSink<Long> sink) throws Exception {
+    return sink.inexactViews().stream()
+        .map(message -> message.replaceFirst(".*?view \\S+_user_(\\w+).*", "$1"))
+        .toList();
+  }
+
+  private ClickHouseSinkBuilder<Long> tolerantSink() {
+    return table.tolerantSink(SERVER.engine().httpUrl());
   }
 
   private ClickHouseSinkBuilder<Long> sink() {

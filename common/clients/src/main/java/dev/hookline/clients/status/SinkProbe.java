@@ -19,7 +19,11 @@ record SinkProbe(FlinkClient flink) {
 
   private static final String RETRYING = "retryingBlock";
   private static final String SKIPPED = "skippedBlocks";
+  private static final String INEXACT_VIEWS = "inexactViews";
   private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
+
+  private static final String INEXACT_VIEW =
+      "a materialized view may count rows twice or miss them: %s. See docs/read/materialized-views.md, or replace the view with an own table (docs/read/own-tables.md)";
 
   /** A sink that retries holds up checkpoints. A shorter delay is harmless. */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
@@ -29,8 +33,13 @@ record SinkProbe(FlinkClient flink) {
 
   /** Adds the sinks' state. The status must already have the health of ClickHouse and the job. */
   void readInto(Status status) {
-    Optional<List<SubtaskMetric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
+    Optional<List<SubtaskMetric>> metrics =
+        flink.sinkMetrics(Set.of(RETRYING, SKIPPED, INEXACT_VIEWS)).value();
     metrics.ifPresent(values -> readSkipped(values, status));
+    metrics.orElse(List.of()).stream()
+        .filter(metric -> metric.name().equals(INEXACT_VIEWS))
+        .flatMap(metric -> metric.value().lines())
+        .forEach(view -> status.viewWarnings.add(INEXACT_VIEW.formatted(view)));
     if (status.clickHouseLostFiles) {
       // Replaces the sink's error, which offers to skip the block.
       status.set(Component.JOB, Health.notReady("ClickHouse must be recovered first"));

@@ -22,6 +22,7 @@ public final class Status {
   final List<String> warnings = new ArrayList<>();
   final List<String> refusalWarnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
+  final List<String> viewWarnings = new ArrayList<>();
   Instant completeUntil = Instant.EPOCH;
   boolean clickHouseLostFiles;
   String jobState = "unknown";
@@ -111,9 +112,14 @@ public final class Status {
     return problems;
   }
 
+  /** Returns one line for each materialized view that may be inexact. It quotes no payload. */
+  public List<String> viewWarnings() {
+    return viewWarnings;
+  }
+
   /** Returns the outages, and one line for whatever else needs an operator. */
   public List<String> problems() {
-    return Stream.concat(outages().stream(), warnings.stream()).toList();
+    return Stream.of(outages(), warnings, viewWarnings).flatMap(List::stream).toList();
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
+import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
@@ -15,6 +16,7 @@ import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A task's connection to a table that has passed the {@link TargetCheck}. If the server rejects a
@@ -68,6 +70,18 @@ public final class CheckedConnection implements InsertAttempt {
       if (!passed) {
         server.close();
       }
+    }
+  }
+
+  /** Connects, and returns a message for each view that is not strict and may be inexact. */
+  public static List<String> inexactViews(SinkSettings settings)
+      throws IOException, InterruptedException {
+    try (ServerConnection server = new ServerConnection(settings.connection(), settings.target())) {
+      TargetCheck check =
+          new TargetCheck(server, settings.target(), settings.deliveryMode(), settings.retries());
+      return List.copyOf(check.inexactViews().values());
+    } catch (QueryFailedException e) {
+      throw new IOException("the views of " + settings.target() + " cannot be checked", e);
     }
   }
 

@@ -2,8 +2,10 @@ package dev.hookline.sink.clickhouse.internal.check;
 
 import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.sink.clickhouse.TableSchema;
+import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -71,9 +74,11 @@ final class SystemTables {
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
 
   private final ServerConnection server;
+  private final TargetTable sinkTable;
 
-  SystemTables(ServerConnection server) {
+  SystemTables(ServerConnection server, TargetTable sinkTable) {
     this.server = server;
+    this.sinkTable = sinkTable;
   }
 
   /** Reads one table; if it is missing, {@link TableInfo#exists()} is false. */
@@ -81,13 +86,19 @@ final class SystemTables {
     return tables(List.of(name)).getOrDefault(name, TableInfo.missing(name));
   }
 
-  /** Returns all views that an insert into the table triggers, breadth first, each once. */
-  List<ViewInfo> dependentViews(TableInfo table) throws QueryFailedException, InterruptedException {
+  /**
+   * Returns the views that an insert into the table triggers, breadth first, each once.
+   *
+   * @param included false leaves out a view, and the views that it feeds
+   */
+  List<ViewInfo> dependentViews(TableInfo table, Predicate<ViewInfo> included)
+      throws QueryFailedException, InterruptedException {
     List<ViewInfo> dependents = new ArrayList<>();
     Set<TableName> seen = new HashSet<>();
     List<TableName> next = table.directViews();
     while (!next.isEmpty()) {
-      List<ViewInfo> views = views(next.stream().filter(seen::add).toList());
+      List<ViewInfo> views =
+          views(next.stream().filter(seen::add).toList()).stream().filter(included).toList();
       dependents.addAll(views);
       next = views.stream().flatMap(view -> view.target().directViews().stream()).toList();
     }
@@ -171,10 +182,24 @@ final class SystemTables {
               select,
               List.copyOf(selected.keySet()),
               block != null && block.type().equals("UUID"),
-              target.versioned() ? ViewPlan.combiningSteps(server, select) : List.of(),
+              combiningSteps(name, select, target),
               target));
     }
     return views;
+  }
+
+  /** The plan of a view that is not strict also shows whether the user could backfill the view. */
+  private List<String> combiningSteps(TableName view, String select, TableInfo target)
+      throws QueryFailedException, InterruptedException {
+    boolean strict = view.isStrictFor(sinkTable);
+    try {
+      return strict && !target.versioned() ? List.of() : ViewPlan.combiningSteps(server, select);
+    } catch (QueryFailedException e) {
+      if (strict || e.code() == 0 || e.kind() == FailureKind.RETRYABLE) {
+        throw e;
+      }
+      return ViewPlan.REJECTED;
+    }
   }
 
   /**

@@ -1,7 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+
 /** The full name of a table or view. */
 record TableName(String database, String table) {
+
+  /** Whether the sink of {@code target} refuses this view unless it is exact. */
+  boolean isStrictFor(TargetTable target) {
+    return target.strictViews() == null
+        || (database.equals(target.database()) && target.strictViews().contains(table));
+  }
 
   /** Returns the name for use in SQL, quoted if necessary. */
   @Override

@@ -63,13 +63,13 @@ final class TableRules {
 
   /**
    * Returns whether the table needs a deduplication window. An at-least-once sink needs none if the
-   * table has a version column and no views, because a duplicate block then changes nothing.
+   * table has a version column and no strict views, because a duplicate block then changes nothing.
    */
   private boolean needsWindow() {
     return mode == DeliveryMode.EXACTLY_ONCE
         || !table.versioned()
         || table.sortingKey().isEmpty()
-        || !table.directViews().isEmpty();
+        || table.directViews().stream().anyMatch(view -> view.isStrictFor(target));
   }
 
   /** Validates the deduplication window of the sink's table or of a view's target table. */

@@ -12,7 +12,9 @@ import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
+  private static final int UNKNOWN_TABLE = 60;
 
   /**
    * The result of a check that has passed.
@@ -81,6 +84,12 @@ final class TargetCheck {
   Failed explain(Failed rejected) throws InterruptedException {
     try {
       runOnce();
+      // The server's error for a missing target table names the wrong view.
+      Map<ViewInfo, String> orphans = inexactViews();
+      orphans.keySet().removeIf(view -> view.target().exists());
+      if (rejected.code() == UNKNOWN_TABLE && !orphans.isEmpty()) {
+        throw new TargetValidationException(target.toString(), List.copyOf(orphans.values()));
+      }
     } catch (TargetValidationException problem) {
       problem.initCause(rejected.cause());
       return new Failed(rejected.kind(), rejected.code(), problem);
@@ -90,16 +99,30 @@ final class TargetCheck {
     return rejected;
   }
 
+  /** Returns the views that are not strict and may be inexact, each with the reason. */
+  Map<ViewInfo, String> inexactViews() throws QueryFailedException, InterruptedException {
+    Map<ViewInfo, String> reasons = new LinkedHashMap<>();
+    SystemTables systemTables = new SystemTables(server, target);
+    TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
+    for (ViewInfo view : systemTables.dependentViews(table, found -> true)) {
+      if (!view.name().isStrictFor(target)) {
+        new ViewRules(view, table, mode).warning().ifPresent(text -> reasons.put(view, text));
+      }
+    }
+    return reasons;
+  }
+
   private Result runOnce()
       throws TargetValidationException, QueryFailedException, InterruptedException {
     ServerInfo info = ServerInfo.read(server);
-    SystemTables systemTables = new SystemTables(server);
+    SystemTables systemTables = new SystemTables(server, target);
     TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
     String partitionKey = systemTables.formatExpression(target.partitionExpression());
     List<String> problems = new ArrayList<>(info.problems());
     problems.addAll(new TableRules(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
-      for (ViewInfo view : systemTables.dependentViews(table)) {
+      for (ViewInfo view :
+          systemTables.dependentViews(table, found -> found.name().isStrictFor(target))) {
         problems.addAll(new ViewRules(view, table, mode).problems());
       }
     }

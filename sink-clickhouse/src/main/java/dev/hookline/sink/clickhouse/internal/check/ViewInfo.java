@@ -11,7 +11,8 @@ import java.util.List;
  * @param select its SELECT in the server's notation
  * @param columns the names of the selected columns
  * @param selectsBlock whether {@code ingest_block} is one of them
- * @param combiningSteps see {@link ViewPlan}; only read if the target table has a version column
+ * @param combiningSteps see {@link ViewPlan}; of a strict view only read if the target table has a
+ *     version column
  * @param target its target table
  */
 record ViewInfo(

@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
  * changed.
  */
 final class ViewPlan {
+  /** Stands for the steps of a SELECT that the server rejects. */
+  static final List<String> REJECTED = List.of("rejected");
+
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
   private static final Map<String, ViewPlan> CACHE = new ConcurrentHashMap<>();
 

@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockFinder;
 import dev.hookline.sink.clickhouse.internal.client.DependentViews;
@@ -90,8 +91,12 @@ public final class ViewRepair implements DependentViews {
     TableInfo target = view.target();
     return view.form() != ViewInfo.Form.ADDITIVE
         && target.isReplacing()
-        && target.directViews().isEmpty()
+        && !feedsAView(view)
         && views.stream().filter(other -> other.target().name().equals(target.name())).count() == 1;
+  }
+
+  private boolean feedsAView(ViewInfo view) {
+    return views.stream().map(ViewInfo::name).anyMatch(view.target().directViews()::contains);
   }
 
   private long countSelectedRows(ViewInfo view, String filters)
@@ -103,9 +108,21 @@ public final class ViewRepair implements DependentViews {
   private void readViews() throws QueryFailedException, InterruptedException {
     long now = System.nanoTime();
     if (views == null || now - viewsReadAt > MAX_AGE.toNanos()) {
-      SystemTables systemTables = new SystemTables(server);
-      TableName name = new TableName(table.database(), table.table());
-      views = systemTables.dependentViews(systemTables.table(name));
+      SystemTables systemTables = new SystemTables(server, table);
+      TableInfo source = systemTables.table(new TableName(table.database(), table.table()));
+      // An inexact view must neither fail a repair nor make the table store a block twice.
+      views =
+          systemTables.dependentViews(
+              source,
+              view ->
+                  view.name().isStrictFor(table)
+                      || new ViewRules(view, source, DeliveryMode.EXACTLY_ONCE)
+                          .problems()
+                          .isEmpty());
+      views =
+          views.stream()
+              .filter(view -> !view.target().engine().equals("Null") || feedsAView(view))
+              .toList();
       viewsReadAt = now;
     }
   }

@@ -4,6 +4,7 @@ import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Validates that a materialized view counts each block once. Each error says how to fix it. */
 final class ViewRules {
@@ -22,6 +23,19 @@ final class ViewRules {
     this.mode = mode;
   }
 
+  /** Returns the main reason why the view may be inexact, even if the mode accepts the view. */
+  Optional<String> warning() {
+    if (mode == DeliveryMode.AT_LEAST_ONCE
+        && view.target().isMergeTree()
+        && !view.writesVersionedRows()) {
+      return Optional.of(
+          "view %s reads %s, whose rows are written again after a restart: map each row into a ReplacingMergeTree(version)"
+              .formatted(view.name(), table.name()));
+    }
+    return new ViewRules(view, table, DeliveryMode.EXACTLY_ONCE)
+        .problems().stream().reduce((first, last) -> last);
+  }
+
   List<String> problems() {
     if (view.engine().isEmpty()) {
       return List.of(
@@ -32,6 +46,10 @@ final class ViewRules {
           "view %s is a %s, which the sink does not support: drop it"
               .formatted(view.name(), view.engine()));
     }
+    if (view.combiningSteps().equals(ViewPlan.REJECTED)) {
+      return List.of(
+          "the user cannot run the SELECT of view " + view.name() + ": GRANT SELECT on its tables");
+    }
     TableInfo target = view.target();
     if (target.engine().equals("Null")) {
       return List.of();
@@ -39,7 +57,7 @@ final class ViewRules {
     List<String> problems = new ArrayList<>();
     if (!target.exists()) {
       problems.add(
-          "it does not exist, or the user has no permission to see it: GRANT SHOW ON "
+          "it does not exist, or the user has no permission to see it: GRANT SHOW, SELECT, INSERT ON "
               + target.name());
     } else if (!target.isMergeTree()) {
       problems.add(
@@ -115,7 +133,7 @@ final class ViewRules {
   private String notReplaySafe(String reason) {
     return ("%1$s, so EXACTLY_ONCE would count a block twice that is inserted again after a restore."
             + " Create %2$s as a ReplacingMergeTree ORDER BY (…, %3$s), and ALTER TABLE %4$s MODIFY"
-            + " QUERY SELECT …, %3$s FROM … GROUP BY …, %3$s; or use AT_LEAST_ONCE")
+            + " QUERY SELECT …, %3$s FROM … GROUP BY …, %3$s")
         .formatted(reason, view.target().name(), TableSchema.INGEST_BLOCK, view.name());
   }
 }

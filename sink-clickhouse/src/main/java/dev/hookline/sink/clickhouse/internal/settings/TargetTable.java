@@ -3,15 +3,21 @@ package dev.hookline.sink.clickhouse.internal.settings;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.io.Serializable;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The table that the sink writes.
  *
  * @param schema the columns that the sink writes
  * @param partitionExpression the table's PARTITION BY; empty if it has none
+ * @param strictViews the views of {@code database} that must be exact; null if all views must
  */
 public record TargetTable(
-    String database, String table, TableSchema schema, String partitionExpression)
+    String database,
+    String table,
+    TableSchema schema,
+    String partitionExpression,
+    Set<String> strictViews)
     implements Serializable {
 
   /** Rejects a missing value and a name that cannot be quoted. */

@@ -137,7 +137,7 @@ abstract class BlockInsertContract {
 
   @Test
   void aTableThatWasDroppedIsAMisconfiguration() throws Exception {
-    TargetTable target = new TargetTable(server.database(), "nowhere", NUMBERED, "");
+    TargetTable target = new TargetTable(server.database(), "nowhere", NUMBERED, "", null);
 
     InsertOutcome outcome = tables.insert(target, TestBlocks.of(NUMBERED, numbers(1), NUMBER));
 

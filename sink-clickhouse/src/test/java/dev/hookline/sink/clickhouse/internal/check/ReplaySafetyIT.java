@@ -112,7 +112,7 @@ class ReplaySafetyIT {
                     + " EXACTLY_ONCE would count a block twice that is inserted again after a"
                     + " restore. Create %1$s.hours as a ReplacingMergeTree ORDER BY (…,"
                     + " ingest_block), and ALTER TABLE %1$s.to_hours MODIFY QUERY SELECT …,"
-                    + " ingest_block FROM … GROUP BY …, ingest_block; or use AT_LEAST_ONCE")
+                    + " ingest_block FROM … GROUP BY …, ingest_block")
                 .formatted(server.database()));
 
     server.run("DROP TABLE $db.hours");
@@ -225,9 +225,9 @@ class ReplaySafetyIT {
         "CREATE MATERIALIZED VIEW $db.three TO $db.hours AS SELECT * FROM $db.hours WHERE n = 0");
 
     try (ServerConnection connection = server.connection(exactlyOnce().target())) {
-      SystemTables systemTables = new SystemTables(connection);
+      SystemTables systemTables = new SystemTables(connection, exactlyOnce().target());
       TableInfo base = systemTables.table(new TableName(server.database(), "base"));
-      assertThat(systemTables.dependentViews(base))
+      assertThat(systemTables.dependentViews(base, view -> true))
           .extracting(view -> view.name().table())
           .containsExactly("one", "two", "three");
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Shows what an operator sees of a block that the server keeps rejecting, and can do about it. */
 class BlockInserterTest {
   private static final TargetTable TARGET =
-      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
   private static final Failed NO_MEMORY =
       new Failed(FailureKind.RETRYABLE, 241, new IOException("memory limit\n\033exceeded"));
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RejectedBlockStoreTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
-      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
   private static final Failed FAILURE =
       new Failed(FailureKind.DATA_REJECTED, 117, new IOException("as scripted"));
 

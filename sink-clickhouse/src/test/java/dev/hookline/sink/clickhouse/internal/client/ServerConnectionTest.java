@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** What an attempt sends, how it handles the response, and that it times out. */
 class ServerConnectionTest {
   private static final TargetTable TARGET =
-      new TargetTable("db", "events", TableSchema.of(Column.of("id", "String")), "");
+      new TargetTable("db", "events", TableSchema.of(Column.of("id", "String")), "", null);
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** How much later than its timeout an attempt may end. A busy machine can stall for 30 s. */
@@ -83,7 +83,7 @@ class ServerConnectionTest {
     TableSchema json = TableSchema.of(Column.of("j", "Array(JSON)"));
     try (ServerConnection other =
         new ServerConnection(
-            settings(Duration.ofMinutes(2)), new TargetTable("db", "t", json, ""))) {
+            settings(Duration.ofMinutes(2)), new TargetTable("db", "t", json, "", null))) {
       TestBlocks.insert(other, block);
     }
 

@@ -117,6 +117,6 @@ class TlsIT {
             Duration.ofMinutes(2),
             Map.of(),
             caCertificate),
-        new TargetTable(server.database(), "t", SCHEMA, ""));
+        new TargetTable(server.database(), "t", SCHEMA, "", null));
   }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class BlockCommitterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
-      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
 
   private final StubServer server = new StubServer();
   private final ServerConnection connection =

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class ParallelInserterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
-      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
   private static final long TIMEOUT_SECONDS = 300;
 
   private final List<SealedBlock> attempted = new CopyOnWriteArrayList<>();

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 
 class InsertingWriterTest {
   private static final TableSchema SCHEMA = TableSchema.of(Column.of("n", "UInt8"));
-  private static final TargetTable TARGET = new TargetTable("db", "t", SCHEMA, "");
+  private static final TargetTable TARGET = new TargetTable("db", "t", SCHEMA, "", null);
   private static final BlockLimits LIMITS = new BlockLimits(10, 1024, 2, 2048);
   private static final long INTERVAL = 1000;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
