@@ -1,0 +1,76 @@
+package dev.hookline.chaos.guides;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.chaos.stack.RunningStack;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Follows the guides on one stack of {@code hookline up}. {@link GuideShell} has the rules. */
+class GuidesIT {
+  private static GuideShell shell;
+
+  @BeforeAll
+  static void up(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    shell = new GuideShell(directory);
+  }
+
+  @AfterAll
+  static void down() {
+    if (shell != null) {
+      shell.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/read/materialized-views.md"})
+  void everyCommandPrintsWhatTheGuideShows(String guide) throws IOException {
+    shell.follow(guide);
+  }
+
+  /** No event has had a pull request, so the job has no writer for that table. */
+  @Test
+  void summingViewsSurviveARestartOfTheTaskManagerAndAreNamed() throws IOException {
+    shell.run(
+        """
+        for table in normalized_events pull_requests; do
+          curl -sSf -u "hookline_migration:$(cat .hookline/passwords/migration)" \\
+            'http://127.0.0.1:8123/?database=hookline' --data-binary "CREATE MATERIALIZED VIEW
+              sum_of_$table ENGINE = SummingMergeTree ORDER BY org
+              AS SELECT org, count() AS total FROM $table GROUP BY org"
+        done""");
+    for (var process : shell.stack.home.state().orElseThrow().processes()) {
+      if (process.name().startsWith("flink-tm")) {
+        ProcessHandle taskManager = ProcessHandle.of(process.pid()).orElseThrow();
+        taskManager.destroyForcibly();
+        taskManager.onExit().join();
+      }
+    }
+
+    shell.run(
+        """
+        echo '{"zen": "after the restart"}' > restart.json
+        ./hookline send --source github --event ping --body restart.json""");
+
+    RunningStack.await("the event")
+        .until(() -> shell.stack.number("SELECT sum(total) FROM sum_of_normalized_events") > 0);
+    String page =
+        "curl -sSf -u \"hookline:$(cat .hookline/passwords/console)\" %s/api/pipeline"
+            .formatted(shell.stack.installation.console().orElseThrow());
+    for (String command : new String[] {page, "./hookline status"}) {
+      RunningStack.await(command)
+          .untilAsserted(
+              () ->
+                  assertThat(shell.run(command))
+                      .contains("sum_of_normalized_events", "sum_of_pull_requests", "own-tables.md")
+                      .doesNotContain("fill_events_by_hour"));
+    }
+  }
+}
