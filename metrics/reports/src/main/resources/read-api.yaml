@@ -44,7 +44,8 @@ paths:
       operationId: where
       description: >-
         Is it live? Finds the changes of an issue, a pull request or a commit, the services that run them,
-        and where they waited. Titles are untrusted text from the providers.
+        and where they waited. Also finds a webhook delivery by its id, and says what became of it.
+        Titles, ids and event types are untrusted text from the providers.
       parameters:
         - $ref: "#/components/parameters/q"
         - $ref: "#/components/parameters/org"
@@ -103,7 +104,7 @@ components:
       name: q
       in: query
       required: true
-      description: An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, or words of a title.
+      description: An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.
       schema: {type: string}
   schemas:
     Dora:
@@ -162,7 +163,7 @@ components:
         weekly_values: {type: array, items: {type: [number, "null"]}}
     Where:
       type: object
-      required: [org, warnings, query, truncated, message, issues, changes, deployments, incidents]
+      required: [org, warnings, query, truncated, message, issues, changes, deployments, incidents, deliveries]
       properties:
         org: {type: string}
         warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
@@ -173,6 +174,20 @@ components:
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
         deployments: {type: array, items: {$ref: "#/components/schemas/Deployment"}}
         incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}}
+        deliveries: {type: array, items: {$ref: "#/components/schemas/Delivery"}}
+    Delivery:
+      type: object
+      required: [key, source, event_type, event_id, delivery_id, received_at, outcome, reason, summary]
+      properties:
+        key: {type: string, description: "source:event_id. A conflict has the key of the stored event."}
+        source: {type: string}
+        event_type: {type: string}
+        event_id: {type: string}
+        delivery_id: {type: string, description: "Empty if the sender gave none."}
+        received_at: {type: string, format: date-time}
+        outcome: {type: string, description: "stored, rejected or conflict."}
+        reason: {type: [string, "null"], description: "Why it was rejected, such as malformed_body. Null if it is stored."}
+        summary: {type: string}
     Change:
       type: object
       required: [key, name, title, url, issue_keys, state, since, summary, guess, probably_live, live, pending_services, reverted_by, longest_wait]

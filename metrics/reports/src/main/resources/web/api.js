@@ -2,7 +2,12 @@
 import { query } from "./url.js";
 
 /** Fetches JSON. Throws an error with a displayable message; isPermanent means that a retry will not help. */
-export async function get(path, parameters = {}, timeoutMs = 90_000) {
+export async function get(path, parameters, timeoutMs) {
+  return JSON.parse(await getText(path, parameters, timeoutMs));
+}
+
+/** Like get, but does not parse the response. */
+export async function getText(path, parameters = {}, timeoutMs = 90_000) {
   // The page's URL may contain credentials, which fetch rejects.
   const url = new URL(`api/${path}${query(parameters)}`, location.origin + location.pathname);
   const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) }).catch(() => {
@@ -11,7 +16,7 @@ export async function get(path, parameters = {}, timeoutMs = 90_000) {
   if (!response.ok) {
     throw Object.assign(new Error(await response.text()), { isPermanent: response.status < 500 });
   }
-  return response.json();
+  return response.text();
 }
 
 /**

@@ -5,6 +5,7 @@ import { get, poller } from "./api.js";
 import { sharedTimeUnit } from "./chart.js";
 import { showDetails } from "./details.js";
 import { element, pageTitle, replace, setText } from "./dom.js";
+import { latestEventsCard, watchLatestEvents } from "./events.js";
 import { showFilters } from "./filters.js";
 import { panelCard } from "./panel.js";
 import { pipelineCard, watchPipeline } from "./pipeline.js";
@@ -110,6 +111,7 @@ async function showCards(page, choices, isOutdated) {
     setParameter("org", choices.org);
     requestedUrl = link();
     showNavigation();
+    watchLatestEvents();
   }
   setTimeout(() => showFilters(choices)); // while the panels load
   if (!isPage(page)) return showMessage(page, "Choose a page above.");
@@ -216,7 +218,8 @@ function showCard(response) {
 function showMessage(page, text) {
   shownUrl = null;
   setText(scope, "");
-  const kept = page === "pipeline" ? [pipelineCard, refusalCards, alertCards] : [];
+  const kept =
+    page === "pipeline" ? [pipelineCard, refusalCards, latestEventsCard, alertCards] : [];
   [...content.children].filter((card) => !kept.includes(card)).forEach((card) => card.remove());
   content.append(...kept.filter((card) => !card.isConnected));
   if (text) content.append(element("p", { class: "card wide empty" }, text));
@@ -232,6 +235,7 @@ function route() {
     Promise.race([showPage(), sleep(1_000)]).then(watchPipeline);
     watchAlerts();
   }
+  watchLatestEvents();
   showDetails();
 }
 

@@ -1,6 +1,6 @@
 // Names, links and lists of changes, deployments and incidents.
 import { element } from "./dom.js";
-import { objectLink } from "./url.js";
+import { objectLink, parameter } from "./url.js";
 
 /** Truncates a text and its long words, and strips Unicode bidi controls. */
 export function plain(text, maxLength = 200) {
@@ -16,8 +16,18 @@ export function linked(text, target) {
   if (/^https?:\/\//.test(target)) {
     return element("a", { href: target, target: "_blank", class: "external" }, content);
   }
-  const isObject = /^(change|deployment|incident|issue|service|team):/.test(target);
+  const isObject = /^(change|deployment|event|incident|issue|service|team):/.test(target);
   return isObject ? element("a", { href: objectLink(target) }, content) : content;
+}
+
+/** Formats a time of the API in the page's zone. A length of 19 includes the seconds. */
+export function time(iso, length = 16) {
+  const format = (timeZone) => new Date(iso).toLocaleString("sv", { timeZone }).slice(0, length); // Swedish has ISO dates
+  try {
+    return format(parameter("tz") || "UTC");
+  } catch {
+    return `${format("UTC")} UTC`; // the URL has an unknown zone
+  }
 }
 
 export function statusTag({ text, level }) {

@@ -1,11 +1,12 @@
 // The search box of the header, and the cards of its results.
 import { get } from "./api.js";
 import { capitalized, element } from "./dom.js";
-import { itemList, itemsCard, linked, plain } from "./items.js";
+import { deliveryItem } from "./events.js";
+import { itemList, itemsCard, linked, plain, time } from "./items.js";
 import { link, navigate, parameter } from "./url.js";
 
 const HINT =
-  "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, or words of a title.";
+  "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, words of a title, or the id of a delivery.";
 const TRUNCATED = "Only the newest results are listed. Add a word to find others.";
 const form = document.querySelector("[role=search]");
 const box = form.elements.q;
@@ -30,7 +31,7 @@ export async function searchCards(org) {
   ];
 }
 
-async function resultCards({ issues, changes, deployments, incidents, tags }, q, org) {
+async function resultCards({ issues, changes, deployments, incidents, deliveries, tags }, q, org) {
   // Only the search for its key finds all changes of a ticket.
   const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
   const ticketChanges = changes.filter(
@@ -41,6 +42,7 @@ async function resultCards({ issues, changes, deployments, incidents, tags }, q,
   const section = (title, items) => items.length > 0 && itemsCard({ title, items });
   return [
     ticketChanges.length > 0 && (await issueCard(ticket, ticketChanges, tags, org)),
+    section("Deliveries", deliveries.map(deliveryItem)),
     section("Changes", changeItems(otherChanges, tags)),
     section("Tickets", otherIssues.map(issueItem)),
     section("Deployments", deployments.map(deploymentItem)),
@@ -112,15 +114,6 @@ function incidentItem({ key, name, title, service, opened_at, resolved_at }) {
     status: resolved_at ? { text: "Resolved" } : { text: "Open", level: "bad" },
     detail: `Opened ${time(opened_at)}${service ? ` in ${service}` : ""}`,
   };
-}
-
-function time(iso) {
-  const format = (timeZone) => new Date(iso).toLocaleString("sv", { timeZone }).slice(0, 16); // Swedish has ISO dates
-  try {
-    return format(parameter("tz") || "UTC");
-  } catch {
-    return `${format("UTC")} UTC`; // the URL has an unknown zone
-  }
 }
 
 /** Formats seconds as the API does, such as "2 d 3 h". */

@@ -1,13 +1,15 @@
-// The pages of a ticket, a change, a deployment and an incident, and the results of a search.
+// The pages of a ticket, a change, a deployment, an incident and an event, and the results of a search.
 import { get } from "./api.js";
 import { element, replace } from "./dom.js";
+import { eventCards } from "./events.js";
 import { itemsCard, linked, plain, statusTag } from "./items.js";
 import { searchCards } from "./search.js";
 import { APPLY, code, showCommand, snippet } from "./setup.js";
 import { stepsCard, timelineCard } from "./timeline.js";
 import { link, parameters } from "./url.js";
 
-export const TRACE_PAGES = ["change", "deployment", "incident", "issue", "search"];
+export const TRACE_PAGES = ["change", "deployment", "event", "incident", "issue", "search"];
+const OWN_CARDS = { search: searchCards, event: eventCards };
 
 /** The cards that are shown, each with its HTML as it was created. */
 const created = new WeakMap();
@@ -16,7 +18,7 @@ const created = new WeakMap();
 export async function showTracePage(page, content, org, isOutdated) {
   let title, cards;
   try {
-    [title, cards] = await (page === "search" ? searchCards(org) : objectCards(page, org));
+    [title, cards] = await (OWN_CARDS[page]?.(org) ?? objectCards(page, org));
   } catch (error) {
     if (!error.isPermanent) throw error;
     cards = [element("p", { class: "card wide empty" }, plain(error.message))];

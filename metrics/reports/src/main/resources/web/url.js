@@ -5,6 +5,7 @@ const FILTERS = ["org", "team", "repo", "service", "from", "to", "period", "tz"]
 const SUBJECTS = new Map([
   ["change", "id"],
   ["deployment", "id"],
+  ["event", "id"],
   ["incident", "id"],
   ["issue", "id"],
   ["search", "q"],

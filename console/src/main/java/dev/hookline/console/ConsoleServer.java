@@ -106,6 +106,7 @@ public final class ConsoleServer implements AutoCloseable {
     addCached(javalin, "explain", PanelApi::explain);
     addCached(javalin, "search", PanelApi::search);
     addCached(javalin, "events", PanelApi::events);
+    addCached(javalin, "latest-events", PanelApi::latestEvents);
     for (String kind : PanelApi.TRACE_PAGES.keySet()) {
       addCached(javalin, kind, (panels, parameters) -> panels.trace(kind, parameters));
     }

@@ -32,12 +32,14 @@ import java.util.stream.Stream;
 
 /** The API's endpoints that read ClickHouse. Each takes the request's query parameters. */
 final class PanelApi {
-  static final Map<String, BiFunction<TraceReader, String, Optional<TracePage>>> TRACE_PAGES =
+  static final Map<String, BiFunction<TraceReader, String, Optional<?>>> TRACE_PAGES =
       Map.of(
           "change",
           TraceReader::change,
           "deployment",
           TraceReader::deployment,
+          "event",
+          TraceReader::event,
           "incident",
           TraceReader::incident,
           "issue",
@@ -134,8 +136,17 @@ final class PanelApi {
         PanelFilter.parse(parameters, names, Instant.now()), required(parameters, "entity"));
   }
 
+  ResultTable latestEvents(Map<String, String> parameters) {
+    Instant now = Instant.now();
+    return reader.latestEvents(
+        PanelFilter.parse(parameters, names, now),
+        parameters.getOrDefault("source", ""),
+        parameters.getOrDefault("type", ""),
+        now);
+  }
+
   /** Reads the page of one of the {@link #TRACE_PAGES}. */
-  TracePage trace(String kind, Map<String, String> parameters) {
+  Object trace(String kind, Map<String, String> parameters) {
     Instant now = Instant.now();
     PanelFilter filter = PanelFilter.parse(parameters, names, now);
     TraceReader pages =

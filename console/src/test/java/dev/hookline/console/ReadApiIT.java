@@ -95,6 +95,7 @@ class ReadApiIT {
   @Test
   void everyAnswerHasExactlyTheDescribedFieldsAndNamesNoPerson() throws IOException {
     String sha = database.analyst().text("SELECT max(sha) FROM v_deployments", "TSV").strip();
+    String id = database.analyst().text("SELECT max(event_id) FROM v_events", "TSV").strip();
     for (String request :
         List.of(
             "dora?org=traced&service=web&repo=shop&from=60d&to=1d&tz=Europe/Berlin",
@@ -102,6 +103,7 @@ class ReadApiIT {
             "findings?service=web",
             "where?q=SHOP-1",
             "where?q=e",
+            "where?q=" + id,
             "where?q=nothing-has-this",
             "where?q=" + sha)) {
       JsonNode operation = openApi.get("paths").get("/api/v1/" + URI.create(request).getPath());

@@ -90,8 +90,8 @@ class SignOnIT {
         .execute(
             Sql.of(
                 """
-        INSERT INTO rejected_events (org, reason, detail, received_at)
-        SELECT 'acme', 'malformed_body', 'unknown token pii-mark-6', now() - 60
+        INSERT INTO rejected_events (org, source, event_id, reason, detail, received_at)
+        SELECT 'acme', 'github', 'e1', 'malformed_body', 'unknown token pii-mark-6', now() - 60
         """));
   }
 
@@ -138,6 +138,7 @@ class SignOnIT {
         .contains(
             "/api/alerts",
             "/api/change",
+            "/api/event",
             "/api/events",
             "/api/panel",
             "/api/payload",
@@ -211,6 +212,9 @@ class SignOnIT {
     String kind = path.replace("/api/", "");
     if (!PanelApi.TRACE_PAGES.containsKey(kind)) {
       return "";
+    }
+    if (kind.equals("event")) {
+      return "&id=github:e1";
     }
     String order = kind.equals("issue") ? "id" : "entity_id";
     String query =

@@ -104,6 +104,7 @@ class WebPageIT {
                 + " concat('large/', if(number = 300, '%s', concat('app-', toString(number)))) FROM numbers(301)"
                     .formatted(HTML),
             "TSV");
+    EventChecks.insertEvents(database.writer());
     run(FACTS_STAY_CURRENT);
   }
 
@@ -154,6 +155,13 @@ class WebPageIT {
   @Nested
   class Tables extends TableChecks {
     Tables() {
+      super(console);
+    }
+  }
+
+  @Nested
+  class Events extends EventChecks {
+    Events() {
       super(console);
     }
   }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline where}. */
 @Command(
     name = "where",
-    description = "Say whether the changes of an issue are live, and where they waited.",
+    description = "Say whether the changes of an issue are live, or what became of a delivery.",
     footer = {
       "",
       "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."
@@ -34,7 +34,7 @@ public final class WhereCommand extends InstallationCommand {
       paramLabel = "WHAT",
       arity = "1..*",
       description =
-          "An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, or words of a title.")
+          "An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.")
   private List<String> words = List.of();
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
@@ -63,6 +63,15 @@ public final class WhereCommand extends InstallationCommand {
         .filter(Objects::nonNull)
         .distinct()
         .forEach(guess -> terminal.printLine("Why a guess? " + guess));
+    for (SearchResult.Delivery delivery : result.deliveries()) {
+      terminal.printLine(
+          "delivery of %s %s, received at %s: %s"
+              .formatted(
+                  delivery.source(),
+                  delivery.eventType(),
+                  delivery.receivedAt(),
+                  delivery.summary()));
+    }
     if (result.message() != null) {
       terminal.printLine(result.message());
     }

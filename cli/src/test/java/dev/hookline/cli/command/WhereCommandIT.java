@@ -94,6 +94,12 @@ class WhereCommandIT {
   }
 
   @Test
+  void aDeliveryIsOneLine() {
+    assertThat(installation.output("where", "--org=acme", "1"))
+        .matches("delivery of github ping, received at 20\\S+Z: Stored once.\n");
+  }
+
+  @Test
   void theJsonNamesNoPerson() {
     assertThat(installation.output("where", "--org=umbrella", "--json", "shop#1"))
         .contains("\"state\":\"live\"", "\"longest_wait\":{\"part\":\"pickup\"")
@@ -174,7 +180,7 @@ class WhereCommandIT {
   @Test
   void invalidArgumentsAreNamed() {
     installation.assertFails(
-        "WHAT must have 1 to 200 characters, not 201", "where", "--org=acme", "x".repeat(201));
+        "WHAT must have 1 to 255 characters, not 256", "where", "--org=acme", "x".repeat(256));
     installation.assertFails("did you mean acme?", "where", "--org=acne", "x");
   }
 

@@ -30,6 +30,7 @@ import java.util.function.Function;
 record ReadTimes(ClickHouseClient analyst, Report report) {
   private static final int RUNS = 5;
   private static final int LOOKUP_GOAL_MILLIS = 150;
+  private static final int EVENTS_GOAL_MILLIS = 300;
   private static final ZoneId UTC = ZoneId.of("UTC");
 
   private static final String LATEST_LIVE_CHANGE =
@@ -37,6 +38,9 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       SELECT issue_keys, repo_name, number, sha, title FROM v_changes
       WHERE is_live AND number > 0 AND notEmpty(issue_keys) AND sha <> ''
       ORDER BY merged_at DESC, change_key LIMIT 1""";
+
+  private static final String DELIVERY_ID =
+      "SELECT argMin(delivery_id, received_at) FROM internal_events_unmerged WHERE source = 'github'";
 
   // Each of these selects the object whose page needs the most queries.
   private static final String CHANGE_KEY =
@@ -52,6 +56,10 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
     measurePanels("three months", Duration.ofDays(13 * 7), 100);
     measurePanels("two years", SPAN, 200);
     measureSearches();
+    measureSearch("a delivery", analyst.strings(Sql.of(DELIVERY_ID)).get(0), EVENTS_GOAL_MILLIS);
+    PanelFilter all = PanelFilter.of(ORG, END.minus(SPAN), END);
+    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
+    measureRead("latest events", EVENTS_GOAL_MILLIS, () -> reader.latestEvents(all, "", "", END));
     TraceReader pages = new TraceReader(analyst, ORG, PeopleVisibility.VISIBLE, UTC, Instant.now());
     measurePage("change", CHANGE_KEY, pages::change);
     measurePage("deployment", DEPLOYMENT_KEY, pages::deployment);
@@ -82,12 +90,18 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
   }
 
   private void measureSearch(String kind, String text) {
+    measureSearch(kind, text, LOOKUP_GOAL_MILLIS);
+  }
+
+  private void measureSearch(String kind, String text, int goalMillis) {
     measureRead(
         "search for " + kind,
-        LOOKUP_GOAL_MILLIS,
+        goalMillis,
         () -> {
-          if (Search.find(analyst, ORG, text, UTC, END).changes().isEmpty()) {
-            throw HooklineException.error("the search for '" + text + "' finds no change");
+          var result = Search.find(analyst, ORG, text, UTC, END);
+          if (result.changes().isEmpty() && result.deliveries().isEmpty()) {
+            throw HooklineException.error(
+                "the search for '" + text + "' finds no change or delivery");
           }
         });
   }

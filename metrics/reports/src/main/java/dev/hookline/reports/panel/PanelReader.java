@@ -1,6 +1,9 @@
 package dev.hookline.reports.panel;
 
+import static java.time.temporal.ChronoUnit.DAYS;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.reports.panel.Warnings.Warning;
@@ -16,7 +19,7 @@ import java.util.function.Supplier;
  */
 public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
 
-  // Both queries read unmerged rows: v_events would merge all events of the organisation first.
+  // These queries read unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
       """
       SELECT event_time AS at, source, event_type, action, actor_login AS login, event_id, event_id AS payload
@@ -26,6 +29,19 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
         ORDER BY version DESC LIMIT 1 BY source, event_id)
       ORDER BY at, event_id LIMIT 500
       """;
+  private static final String LATEST_EVENTS =
+      """
+      SELECT formatDateTime(received_at, '%F %T', {tz:String}) AS received, source, event_type, action,
+        if(delivery_id = '', event_id, delivery_id) AS id, concat('event:', source, ':', event_id) AS id_link
+      FROM (
+        SELECT received_at, source, event_type, leftUTF8(action, 100) AS action, event_id, delivery_id
+        FROM internal_events_unmerged
+        WHERE org = {org:String} AND received_at >= {since:DateTime64(3, 'UTC')}
+          AND ({source:String} = '' OR source = {source:String}) AND ({type:String} = '' OR event_type = {type:String})
+        ORDER BY received_at DESC LIMIT 1000)
+      ORDER BY received_at DESC, event_id LIMIT 1 BY source, event_id LIMIT {limit:UInt32}
+      """;
+  private static final int MAX_LATEST_EVENTS = 100;
   private static final String PAYLOAD =
       """
       SELECT payload FROM normalized_events
@@ -102,6 +118,22 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   public ResultTable events(PanelFilter filter, String entity) {
     Sql query = Sql.of(EVENTS).bind("org", filter.org()).bind("entity", entity);
     return ResultTable.of(clickhouse.query(query), filter, people);
+  }
+
+  /**
+   * Returns the 100 events that were received last, whatever the filter's range is. The table is
+   * not sorted by the time of receipt, so it first tries short spans, which a skip index finds. An
+   * empty source or type selects all.
+   */
+  public ResultTable latestEvents(PanelFilter filter, String source, String type, Instant now) {
+    Sql query = filter.bind(LATEST_EVENTS).bind("source", source).bind("type", type);
+    JsonNode result = MissingNode.getInstance();
+    for (Instant since : List.of(now.minus(1, DAYS), now.minus(30, DAYS), Instant.EPOCH)) {
+      if (result.path("data").size() < MAX_LATEST_EVENTS) {
+        result = clickhouse.query(query.bind("since", since).bind("limit", MAX_LATEST_EVENTS));
+      }
+    }
+    return ResultTable.of(result, filter, people);
   }
 
   /**

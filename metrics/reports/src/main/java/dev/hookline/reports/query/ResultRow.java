@@ -1,5 +1,6 @@
 package dev.hookline.reports.query;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a query result. A column that the row does not have reads as NULL. */
-public record ResultRow(JsonNode json) {
+public record ResultRow(@JsonValue JsonNode json) {
   public static final ResultRow MISSING = new ResultRow(MissingNode.getInstance());
 
   /** Runs a SELECT that has no SETTINGS clause. The rows have their times in ISO 8601. */

@@ -1,5 +1,6 @@
 package dev.hookline.reports.search;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -7,6 +8,7 @@ import dev.hookline.reports.query.AsyncQuery;
 import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeStatus;
 import dev.hookline.reports.trace.ChangeStatusReader;
+import dev.hookline.reports.trace.EventLog;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the facts of one organisation. docs/read/web-page.md lists the accepted inputs. */
+/** Searches one organisation. docs/read/web-page.md lists the accepted inputs. */
 public final class Search {
 
   /** The maximum length of each list of a result. */
@@ -30,7 +32,12 @@ public final class Search {
       ORDER BY ALL LIMIT 50
       """;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String UNKNOWN_DELIVERY =
+      " If this is the id of a delivery, it may still be on its way, or the gateway refused it:"
+          + " see the page Pipeline. A duplicate is listed only under the ids of its first delivery.";
+
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   private final ClickHouseClient clickhouse;
   private final String org;
@@ -50,7 +57,7 @@ public final class Search {
   /**
    * Finds the objects that match a text. An unknown organisation has no matches.
    *
-   * @param text an issue key, a pull request, a commit, a URL of these, or words of a title
+   * @param text an issue key, a pull request, a commit, a URL of these, an id, or words of a title
    * @param zone for the times in summaries
    * @param now the current time, used to measure unfinished waits
    * @throws dev.hookline.reports.panel.ParameterException if the text is empty or too long
@@ -62,6 +69,10 @@ public final class Search {
   }
 
   private SearchResult run(ZoneId zone, Instant now) {
+    var deliveries = AsyncQuery.start(this::deliveries);
+    if (query.isOnlyAnId() && !deliveries.get().isEmpty()) {
+      query.conditions().clear(); // spares the scans of all titles and commits
+    }
     var commits = AsyncQuery.start(() -> matches(SearchTarget.DIRECT_COMMITS));
     var issues = AsyncQuery.start(this::issues);
     var deployments = AsyncQuery.start(() -> matches(SearchTarget.DEPLOYMENTS));
@@ -73,7 +84,7 @@ public final class Search {
     List<ChangeStatus> statuses =
         new ChangeStatusReader(clickhouse, org).read(changes.stream().limit(MAX_RESULTS).toList());
     List<List<ResultRow>> lists =
-        List.of(changes, issues.get(), deployments.get(), incidents.get());
+        List.of(changes, issues.get(), deployments.get(), incidents.get(), deliveries.get());
     return new SearchResult(
         query.text(),
         lists.stream().anyMatch(rows -> rows.size() > MAX_RESULTS),
@@ -83,7 +94,8 @@ public final class Search {
         convert(issues.get(), SearchResult.Issue.class),
         statuses.stream().map(status -> new ChangeSummary(status, zone).toResult(now)).toList(),
         convert(deployments.get(), SearchResult.Deployment.class),
-        convert(incidents.get(), SearchResult.Incident.class));
+        convert(incidents.get(), SearchResult.Incident.class),
+        convert(deliveries.get(), SearchResult.Delivery.class));
   }
 
   private @Nullable String whyNoChange(List<ResultRow> issues, boolean foundNothing) {
@@ -94,11 +106,18 @@ public final class Search {
     if (!foundNothing) {
       return null;
     }
-    return query.issueKey() != null
-        ? "No issue %s is known in %s, and no pull request or commit names it."
-            .formatted(query.issueKey(), org)
-        : "Nothing in %s matches. Search for an issue key, a pull request such as shop#12, 7 or more digits of a commit, or words of a title."
-            .formatted(org);
+    String message =
+        query.issueKey() != null
+            ? "No issue %s is known in %s, and no pull request or commit names it."
+                .formatted(query.issueKey(), org)
+            : "Nothing in %s matches. Search for an issue key, a pull request such as shop#12, 7 or more digits of a commit, words of a title, or the id of a delivery."
+                .formatted(org);
+    return query.mayBeId() ? message + UNKNOWN_DELIVERY : message;
+  }
+
+  private List<ResultRow> deliveries() {
+    EventLog log = new EventLog(clickhouse, org);
+    return query.mayBeId() ? log.find(query.text(), MAX_RESULTS + 1) : List.of();
   }
 
   /** Returns the issue that has the searched key, or else the issues that match otherwise. */

@@ -37,7 +37,8 @@ record SearchQuery(
       "arrayExists(linked -> endsWith(linked, {number:String}) AND %s, issue_keys)"
           .formatted(isReference("linked"));
 
-  private static final int MAX_LENGTH = 200;
+  /** The maximum length of an event id. */
+  private static final int MAX_LENGTH = 255;
 
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
   private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z0-9_]{1,19}-\\d{1,10}");
@@ -71,7 +72,7 @@ record SearchQuery(
     String text = SPACE.matcher(input).replaceAll(" ").strip();
     if (text.isEmpty() || text.length() > MAX_LENGTH) {
       throw new ParameterException(
-          "q must have 1 to %d characters, not %d; give an issue key, a pull request, a commit or words of a title"
+          "q must have 1 to %d characters, not %d; give an issue key, a pull request, a commit, an id or words of a title"
               .formatted(MAX_LENGTH, text.length()));
     }
     Matcher jira = JIRA_URL.matcher(text);
@@ -97,6 +98,18 @@ record SearchQuery(
   /** Returns the searched issue key, such as SHOP-12; null if the text is not a key. */
   @Nullable String issueKey() {
     return parameters.get("key");
+  }
+
+  /** Returns whether the text can be the id of an event or a delivery, which has no space. */
+  boolean mayBeId() {
+    return !text.contains(" ");
+  }
+
+  /**
+   * Returns whether an id of this length is unlikely to be also a key, a number or a commit's SHA.
+   */
+  boolean isOnlyAnId() {
+    return text.length() >= 20 && text.length() != 40;
   }
 
   /** Returns whether the text is a number with its repository, such as shop#12. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.hookline.reports.trace.ChangeState;
 import dev.hookline.reports.trace.LongestWait;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,8 @@ public record SearchResult(
     List<Issue> issues,
     List<Change> changes,
     List<Deployment> deployments,
-    List<Incident> incidents) {
+    List<Incident> incidents,
+    List<Delivery> deliveries) {
 
   /** An issue, with a key such as SHOP-12 or acme/shop#12. */
   @JsonNaming(SnakeCaseStrategy.class)
@@ -87,8 +89,27 @@ public record SearchResult(
       @Nullable String resolvedAt,
       String url) {}
 
+  /**
+   * A delivery of a webhook.
+   *
+   * @param key source:event_id, which a conflict shares with the stored event
+   * @param outcome stored, rejected or conflict
+   * @param reason why it was rejected, such as malformed_body; null if it is stored
+   */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Delivery(
+      String key,
+      String source,
+      String eventType,
+      String eventId,
+      String deliveryId,
+      String receivedAt,
+      String outcome,
+      @Nullable String reason,
+      String summary) {}
+
   /** Returns whether nothing matches. */
   public boolean foundNothing() {
-    return issues.isEmpty() && changes.isEmpty() && deployments.isEmpty() && incidents.isEmpty();
+    return Stream.of(issues, changes, deployments, incidents, deliveries).allMatch(List::isEmpty);
   }
 }

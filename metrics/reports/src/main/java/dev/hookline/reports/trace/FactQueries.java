@@ -76,6 +76,29 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
     return byKey("fact_issues", "issue_key", key, ISSUE_COLUMNS);
   }
 
+  /** Returns the name and the link of each object that an event is about. */
+  List<ResultRow> objectsOf(ResultRow event) {
+    String query =
+        """
+        SELECT * FROM (SELECT concat(repo_name, '#', toString(number)) AS name, concat('change:', change_key) AS link
+        FROM fact_pull_requests FINAL
+        PREWHERE (org, scope, row_id) IN (SELECT org, scope, row_id FROM fact_pull_requests
+            WHERE org = {org:String} AND source = {source:String} AND id = toUInt64OrNull(replaceOne({entity_id:String}, 'pull_request:', '')))
+        UNION ALL SELECT issue_key, concat('issue:', issue_key) FROM fact_issues FINAL
+        PREWHERE (org, scope, row_id) IN (SELECT org, scope, row_id FROM fact_issues
+            WHERE org = {org:String} AND source = {source:String} AND id = toUInt64OrNull(replaceOne({entity_id:String}, 'issue:', '')))
+        UNION ALL SELECT concat('Deployment of ', service), concat('deployment:', deployment_key)
+        FROM fact_deployments FINAL
+        PREWHERE (org, scope, row_id) IN (SELECT org, scope, row_id FROM fact_deployments
+            WHERE org = {org:String} AND source = {source:String} AND entity_id = {entity_id:String})
+        UNION ALL SELECT 'Incident', concat('incident:', incident_key) FROM fact_incidents FINAL
+        PREWHERE (org, scope, row_id) IN (SELECT org, scope, row_id FROM fact_incidents
+            WHERE org = {org:String} AND source = {source:String} AND entity_id = {entity_id:String}))
+        ORDER BY ALL LIMIT {max_listed:UInt32}""";
+    Sql select = bindColumns(query, event, "source", "entity_id");
+    return event.text("entity_id").isEmpty() ? List.of() : rows(select);
+  }
+
   /** Returns the newest issues whose parent has one of the keys. */
   List<ResultRow> childrenOf(List<String> keys) {
     return newest("fact_issues", ISSUE_COLUMNS, "parent_key IN {keys:Array(String)}", keys);

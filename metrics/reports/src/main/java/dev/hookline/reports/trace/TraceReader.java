@@ -50,6 +50,12 @@ public final class TraceReader {
         .map(row -> new DeploymentPage(facts, row, wording).page(offers.forDeployment(row)));
   }
 
+  /** Reads a stored or rejected event by the key {@code source:event_id}. */
+  public Optional<EventLog.EventPage> event(String key) {
+    return new EventLog(facts.clickhouse(), facts.org())
+        .page(key, people == PeopleVisibility.VISIBLE);
+  }
+
   /** Reads an incident by its {@code incident_key}. */
   public Optional<TracePage> incident(String key) {
     return Optional.of(facts.incident(key))

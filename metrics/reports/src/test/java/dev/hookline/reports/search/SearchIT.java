@@ -1,13 +1,24 @@
 package dev.hookline.reports.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.trace.EventLog;
 import dev.hookline.reports.trace.LongestWait;
+import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.Migration;
+import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.RowCountingProxy;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -15,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the search finds in {@link SearchedHistory}, and what it says about each change. */
@@ -24,13 +36,132 @@ class SearchIT {
 
   private static final SearchedHistory HISTORY = new SearchedHistory();
 
+  /** The event evt_1 has no time, and a replay has stored it twice. */
+  private static final List<String> DELIVERIES =
+      List.of(
+          """
+          INSERT INTO normalized_events (org, source, event_type, event_id, delivery_id, payload_time, received_at)
+          SETTINGS optimize_on_insert = 0, async_insert = 0 VALUES
+          ('acme', 'custom-pay', 'refund', '1', '', '2019-01-01', now() - 60),
+          ('acme', 'custom-pay', 'charge', 'evt_1', 'attempt-1', 0, now() - 3 * 86400),
+          ('acme', 'custom-pay', 'charge', 'evt_1', 'attempt-1', 0, now() - 3 * 86400),
+          ('acme', 'custom-pay', 'charge', repeat('x', 255), '', now(), now() - 40 * 86400),
+          ('other', 'custom-pay', 'charge', 'evt_3', '', 0, now())""",
+          """
+          INSERT INTO rejected_events (org, source, event_id, delivery_id, reason, kafka_offset) VALUES
+          ('acme', 'custom-pay', 'evt_1', 'attempt-2', 'identity_conflict', 1),
+          ('acme', 'custom-pay', 'evt_2', '', 'malformed_body', 2),
+          ('other', 'custom-pay', 'evt_3', '', 'malformed_body', 3)""",
+          """
+          INSERT INTO reject_decisions (event_id, reason, kafka_offset, decision)
+          VALUES ('evt_2', 'malformed_body', 2, 'dropped')""");
+
+  private static MigratedDatabase database;
   private static ClickHouseClient analyst;
 
   @BeforeAll
   static void insertEvents() {
-    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    database = MigratedDatabase.empty(SERVERS.clickHouse());
     new SimulatedDatabase(database.writer()).add("acme", HISTORY.webhooks.stream()).computeFacts();
     analyst = database.analyst();
+    DELIVERIES.forEach(insert -> database.writer().text(insert, "TSV"));
+  }
+
+  @Test
+  void aDeliveryIsFoundByEitherIdWithWhatBecameOfIt() {
+    assertThat(outcomes("evt_1")).containsExactly("stored null", "conflict identity_conflict");
+    assertThat(outcomes("attempt-1")).containsExactly("stored null");
+    assertThat(outcomes("attempt-2")).containsExactly("conflict identity_conflict");
+    assertThat(outcomes("evt_2")).containsExactly("rejected malformed_body");
+    assertThat(find("evt_2").deliveries().get(0).summary())
+        .isEqualTo("Rejected as malformed_body. The reject was dropped.");
+    assertThat(find("evt_2").message()).isNull();
+    assertThat(outcomes("x".repeat(255))).containsExactly("stored null");
+  }
+
+  @Test
+  void anIdThatLooksLikeAPullRequestFindsBoth() {
+    assertThat(outcomes("1")).containsExactly("stored null");
+    assertThat(find("1").changes()).extracting(SearchResult.Change::name).contains("acme/shop#1");
+  }
+
+  @Test
+  void theIdOfAnotherOrganisationIsUnknown() {
+    assertThat(find("evt_3").foundNothing()).isTrue();
+    assertThat(find("evt_3").message()).contains("on its way", "refused", "duplicate");
+    assertThat(pages().event("custom-pay:evt_3")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pull_request, change:",
+    "deployment_status, deployment:",
+    "issues, issue:",
+    "jira:issue_created, issue:"
+  })
+  void anEventLinksToItsObject(String type, String link) {
+    Webhook hook =
+        HISTORY.webhooks.stream().filter(any -> any.eventType().equals(type)).findFirst().get();
+
+    assertThat(pages().event(hook.source() + ":" + hook.deliveryId()).orElseThrow().objects())
+        .singleElement()
+        .satisfies(object -> assertThat(object.text("link")).startsWith(link));
+  }
+
+  @Test
+  void theLatestEventsAreThoseReceivedLastWhateverTheirOwnTimeIs() {
+    assertThat(latest("", "")).hasSize(100).startsWith("1", "attempt-1", "x".repeat(255));
+    assertThat(latest("custom-pay", "")).containsExactly("1", "attempt-1", "x".repeat(255));
+    assertThat(latest("", "refund")).containsExactly("1");
+    assertThat(latest("github", "refund")).isEmpty();
+  }
+
+  @Test
+  void fewRowsAreReadAlsoFromPartsThatAreOlderThanTheIndexes() throws IOException {
+    ClickHouseClient writer = database.writer();
+    writer.text(
+        """
+        INSERT INTO normalized_events (org, event_id, delivery_id, payload_time, received_at)
+        SELECT 'large', concat('e', toString(number)), concat('d', toString(number)), now() - number * 200 AS at, at
+        FROM numbers(200000) SETTINGS materialize_skip_indexes_on_insert = 0""",
+        "TSV");
+    // Every release has had this index.
+    writer.text("ALTER TABLE normalized_events MATERIALIZE INDEX by_event_id", "TSV");
+    for (String statement : Migration.all().get(30).statements()) {
+      writer.text(statement.replace("${database}", database.name()), "TSV");
+    }
+    String running =
+        "SELECT 1 FROM system.mutations WHERE database = currentDatabase() AND NOT is_done";
+    await().atMost(Duration.ofMinutes(2)).until(() -> writer.text(running, "TSV").isEmpty());
+
+    try (RowCountingProxy proxy = new RowCountingProxy(database.url().toString())) {
+      ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), database.server());
+      assertThat(new EventLog(counted, "large").find("d123456", 10)).hasSize(1);
+      assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
+      PanelFilter filter = PanelFilter.of("large", Instant.EPOCH, Instant.now());
+      PanelReader reader = new PanelReader(counted, PeopleVisibility.HIDDEN);
+      assertThat(reader.latestEvents(filter, "", "", Instant.now()).rows()).hasSize(100);
+      assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
+    }
+  }
+
+  private static List<String> outcomes(String id) {
+    return find(id).deliveries().stream()
+        .map(found -> found.outcome() + " " + found.reason())
+        .toList();
+  }
+
+  private static TraceReader pages() {
+    return new TraceReader(
+        analyst, "acme", PeopleVisibility.HIDDEN, ZoneId.of("UTC"), Instant.now());
+  }
+
+  private static List<String> latest(String source, String type) {
+    PanelFilter filter = PanelFilter.of("acme", Instant.EPOCH, Instant.now());
+    return new PanelReader(analyst, PeopleVisibility.HIDDEN)
+        .latestEvents(filter, source, type, Instant.now())
+        .toJson()
+        .findValuesAsText("id");
   }
 
   @Test
