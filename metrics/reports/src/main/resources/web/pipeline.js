@@ -91,7 +91,7 @@ function showState(target, level, text) {
   setText(target, text);
 }
 
-function show(status) {
+function show(status, org) {
   const { completeness, factWarnings = [], components = {}, texts = {} } = status;
   const badge = document.getElementById("completeness");
   const title = completeness.until
@@ -100,7 +100,12 @@ function show(status) {
   showState(badge, completeness.level, title);
   showState(verdict, completeness.level, title);
   badge.title = withPlainTimes(completeness.reason);
-  setText(document.getElementById("fact-warnings"), withPlainTimes(factWarnings.join("\n")));
+  // Each warning about refusals starts with its organisation and source.
+  const refused = (status.refusalWarnings ?? []).filter(
+    (text) => !org || text.startsWith(`${org}/`),
+  );
+  const warnings = [...factWarnings, ...refused].join("\n");
+  setText(document.getElementById("fact-warnings"), withPlainTimes(warnings));
   setText(reason, badge.title);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {
     showState(state, ...(STATES[components[state.dataset.component]] ?? ["", "Unknown"]));
@@ -108,7 +113,7 @@ function show(status) {
   for (const figure of pipelineCard.querySelectorAll("[data-figure]")) {
     setText(figure, texts[figure.dataset.figure] ?? "–");
   }
-  showRefusals(status);
+  showRefusals(status.refusals);
   setText(problems, [...(status.problems ?? []), ...(status.viewWarnings ?? [])].join("\n"));
 }
 
@@ -118,6 +123,6 @@ export const watchPipeline = poller(async (isOutdated) => {
   const status = await get("pipeline", { org }, TIMEOUT_MS).catch((error) => ({
     completeness: { level: "bad", title: "No connection", reason: error.message },
   }));
-  if (!isOutdated()) show(status);
+  if (!isOutdated()) show(status, org);
   return parameter("page") === "pipeline" ? 1_500 : 5_000;
 });

@@ -1,10 +1,10 @@
 // The deliveries that the gateway refused, each with its cause and what to do.
 import { card, cell, tableCard } from "./alerts.js";
-import { element, replaceIfChanged, withPlainTimes } from "./dom.js";
+import { element, replaceIfChanged } from "./dom.js";
 
 const TITLE = "Refused deliveries";
 const ABOUT =
-  "Since the gateway's start; with several gateways, this shows one of them. " +
+  "Of all organisations, since the gateway's start; with several gateways, of one of them. " +
   "Nothing of a refused request is stored, so send it again after the fix. " +
   "The response, which most senders show, has the details. " +
   "Anyone who knows a URL can raise its counts.";
@@ -15,13 +15,13 @@ const REASONS = {
   "signature-missing": [
     "No signature",
     "Set the secret at the sender. If it has one, check that the URL names this sender's source, " +
-      "and that a source of your own names the right header.",
+      "and that a custom source names the right header.",
   ],
   "signature-mismatch": [
     "The signature does not match",
-    "The sender and the gateway probably have different secrets. Set the same secret on both sides, " +
-      "without spaces or quotes. If they are equal, check that the secret has not expired, that no proxy " +
-      "changes the body, and that a source of your own describes the signed text correctly.",
+    "Set the same secret at the sender and in the gateway's file. If the sender issues the secret, " +
+      "add it with “hookline connect SENDER ORGANISATION --secret”. If the secrets are equal, check " +
+      "the expiry, that no proxy changes the body, and “signed” and “key” of a custom source.",
   ],
   "signature-timestamp": [
     "The timestamp is over 5 minutes off",
@@ -29,7 +29,7 @@ const REASONS = {
   ],
   unidentified: [
     "No event id or type",
-    "The response names the missing header or field. For a source of your own, correct “id” and “type”.",
+    "The response names the missing header or field. For a custom source, correct “id” and “type”.",
   ],
   "malformed-body": ["The body is not a JSON object", "Send one JSON object in each request."],
   "invalid-report": ["The report is invalid", "Correct the field that the response names."],
@@ -79,12 +79,8 @@ function refusalCard(refusals) {
 }
 
 /** Shows the refusals of /api/pipeline, the latest first. */
-export function showRefusals({ refusals, refusalWarnings = [] }) {
+export function showRefusals(refusals) {
   const created = refusalCard(refusals);
-  const warnings = refusalWarnings.map((text) => `Warning: ${withPlainTimes(text)}`);
-  created
-    .querySelector(".title + p")
-    .after(element("p", { class: "fact-warnings" }, warnings.join("\n")));
   if (refusalCards.firstChild) replaceIfChanged(refusalCards.firstChild, created);
   else refusalCards.append(created);
 }

@@ -225,10 +225,14 @@ class WebPageIT {
       browser.awaitText("#refusals", "large/new");
       assertThat(browser.texts("#refusals tbody tr").get(3))
           .contains("401 The signature does not match", "2026-03-02 14:05:00", "the same secret");
-      assertThat(browser.texts("#refusals .fact-warnings").get(0))
-          .startsWith("Warning: large/broken gets only 401")
-          .containsOnlyOnce("Warning");
+      assertThat(browser.texts("#fact-warnings").get(0))
+          .contains("large/broken gets only 401")
+          .containsOnlyOnce("gets only 401");
       console.assertAccessible();
+
+      console.open("org=calm", PeopleVisibility.HIDDEN);
+      browser.awaitTrue("document.querySelector('#completeness[data-level]')");
+      assertThat(browser.texts("#fact-warnings").get(0)).doesNotContain("gets only 401");
     } finally {
       console.setRefusals();
       run("DELETE FROM normalized_events WHERE org = 'large'");
