@@ -159,11 +159,11 @@ class CustomSourceTest implements EventPublisher {
 
   @Test
   void aTimestampInTheBodyIsCheckedToo() {
-    describe("custom-a", Map.of("timestamp", "sentAt"));
+    describe("custom-a", Map.of("timestamp", "sentAt", "id", "id"));
 
     assertRefused(send("custom-a", "{\"sentAt\":1772441704000}"), 401, "sentAt is 301 s behind");
     assertRefused(send("custom-a", "{}"), 401, "sentAt is missing");
-    assertThat(send("custom-a", "{\"sentAt\":1772441705000}").label()).isEqualTo("accepted");
+    assertThat(send("custom-a", "{\"id\":1,\"sentAt\":1772441705000}").label()).isEqualTo("accepted");
   }
 
   @Test

@@ -92,6 +92,10 @@ public record SourceDescription(
         "signed",
         "lacks {timestamp}, so anybody could change that header; add it, or remove 'timestamp'");
     require(
+        id.isPresent() || signedAt.map(Selector::isHeader).orElse(true),
+        "id",
+        "is missing, and the body has the time of signing, so each retry would be a new event; set it");
+    require(
         time.isEmpty() || !time.equals(timestamp),
         "time",
         "is the time of signing, which differs in a retry; name the event's own time, or remove it");

@@ -56,7 +56,8 @@ class SourceDescriptionTest {
           signature: 'header:S', signed: '{id}.{body}'               | id            | is missing
           signature: 'header:S', signed: '{timestamp}.{body}'        | timestamp     | is missing
           signature: 'header:S', timestamp: 'header:T'               | signed        | lacks {timestamp}
-          signature: 'header:S', timestamp: sent, time: sent         | time          | differs in a retry
+          signature: 'header:S', timestamp: sent                     | id            | a new event
+          signature: 'header:S', id: i, timestamp: t, time: t        | time          | differs in a retry
           signature: 'header:S', retriesDiffer: true                 | retriesDiffer | needs 'id'
           signature: 'header:S', echo: 'header:Challenge'            | echo          | top-level field
           """)
