@@ -30,7 +30,7 @@ class GuidesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/read/materialized-views.md"})
+  @ValueSource(strings = {"docs/read/materialized-views.md", "docs/connect/own-webhooks.md"})
   void everyCommandPrintsWhatTheGuideShows(String guide) throws IOException {
     shell.follow(guide);
   }
