@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,9 +103,8 @@ public final class Migrator {
       try {
         client.execute(sql, migration.fileName() + ", statement " + number);
       } catch (MigrationException e) {
-        // A grant names an unknown user if the creation of that user was denied.
-        String expected = complete ? "ACCESS_DENIED" : "ACCESS_DENIED|UNKNOWN_ROLE";
-        if (!migration.isOptional() || !Pattern.compile(expected).matcher(e.getMessage()).find()) {
+        // After a denied CREATE USER, its grants fail with another error.
+        if (!migration.isOptional() || (complete && !e.getMessage().contains("ACCESS_DENIED"))) {
           throw e;
         }
         denied.add(client.forServer(sql));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.status.StatusReader;
-import dev.hookline.schema.own.OwnTables;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -14,6 +13,7 @@ import java.net.URI;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -74,7 +74,7 @@ class OwnTablesIT {
     assertThat(read("paid")).isEqualTo("acme\t4\t${a} %s");
 
     Files.move(folder.resolve("paid.sql"), folder.resolve("paid.txt"));
-    assertThat(apply()).containsExactly("dropped hookline_own.paid, because its file is gone");
+    assertThat(apply()).containsExactly("dropped hookline_own.paid, which has no file");
     assertThat(tables()).isEmpty();
   }
 
@@ -115,7 +115,7 @@ class OwnTablesIT {
   @ValueSource(strings = {"Paid", "a-b", "a.b", "_new_paid", "a` b"})
   void aBadNameIsAnError(String name) throws IOException {
     write(name, HEADER + "SELECT 1");
-    assertThat(apply()).singleElement().asString().contains(name + ".sql: the name must be");
+    assertThat(apply()).singleElement().asString().contains(name + ".sql: the name must match");
   }
 
   @Test
@@ -124,7 +124,7 @@ class OwnTablesIT {
     assertThat(apply(other)).singleElement().asString().contains("another folder");
     assertThat(apply(other.resolve("missing"))).isEmpty();
     Files.delete(folder.resolve("paid.sql"));
-    assertThat(apply()).singleElement().asString().contains("empty folder");
+    assertThat(apply()).singleElement().asString().contains("folder is empty");
     assertThat(read("paid")).isEqualTo("7");
   }
 
@@ -140,20 +140,19 @@ class OwnTablesIT {
   @Test
   void theStagingTableOfAKilledRunIsRemoved() {
     run(Password.MIGRATION, "RENAME TABLE hookline_own.paid TO hookline_own._new_paid");
-    assertThat(apply()).containsExactly("created hookline_own.paid");
+    assertThat(apply()).endsWith("created hookline_own.paid");
     assertThat(tables()).containsExactly("paid");
   }
 
   @Test
   void aFailedRefreshEmptiesTheTableAndIsAWarningWithoutThePayload() {
-    OwnTables tables = new OwnTables(as(Password.WRITER));
     insert("2");
-    assertThat(tables.refresh()).isEmpty();
+    assertThat(refresh()).isEmpty();
     assertThat(read("paid")).isEqualTo("9");
     assertThat(warnings()).isEmpty();
 
     insert("alice");
-    assertThat(tables.refresh()).singleElement().asString().startsWith("emptied hookline_own.paid");
+    assertThat(refresh()).singleElement().asString().startsWith("emptied hookline_own.paid");
     assertThat(read("paid")).isEmpty();
     assertThat(warnings())
         .singleElement()
@@ -209,7 +208,15 @@ class OwnTablesIT {
   }
 
   private static List<String> apply(Path directory) {
-    return new OwnTables(as(Password.MIGRATION)).apply(directory);
+    List<String> lines = new ArrayList<>();
+    new OwnTables(as(Password.MIGRATION), lines::add).apply(directory);
+    return lines;
+  }
+
+  private static List<String> refresh() {
+    List<String> lines = new ArrayList<>();
+    new OwnTables(as(Password.WRITER), lines::add).refresh();
+    return lines;
   }
 
   private static List<String> warnings() {

@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.own.OwnTables;
+import dev.hookline.schema.OwnTables;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -60,7 +60,8 @@ public final class ClickHouseTables {
             URI.create(server.httpUrl()),
             EmbeddedClickHouse.WRITER,
             server.writerPassword(),
-            "hookline"));
+            "hookline"),
+        line -> {});
   }
 
   /** Runs a query that returns one value. */

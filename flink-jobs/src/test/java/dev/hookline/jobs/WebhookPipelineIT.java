@@ -115,7 +115,7 @@ class WebhookPipelineIT extends PipelineFixture {
     Files.writeString(
         folder.resolve("counts.sql"),
         "-- every: 1d\nSELECT event_id, count() AS n FROM v_events_with_payloads GROUP BY event_id");
-    assertThat(tables.own().apply(folder)).containsExactly("created hookline_own.counts");
+    tables.own().apply(folder);
     append(merged("a", threeHoursAgo), merged("b", threeHoursAgo));
     awaitEvents(2);
     String older = job.stop();
@@ -135,7 +135,7 @@ class WebhookPipelineIT extends PipelineFixture {
     // Event c is in two blocks, because it was read again after the restore.
     awaitCountedByHour(5);
     assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
-    assertThat(tables.own().refresh()).isEmpty();
+    tables.own().refresh();
     assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
         .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
   }

@@ -11,7 +11,7 @@ import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.Remainders;
 import dev.hookline.maintenance.erasure.Term;
-import dev.hookline.schema.own.OwnTables;
+import dev.hookline.schema.OwnTables;
 import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class EraseCommand extends InstallationCommand {
       try (Progress progress = terminal.progress("erase")) {
         rows = erasures.sweep(progress::setStep);
         progress.setStep("refreshing the own tables");
-        new OwnTables(installation.requireWriter()).refresh().forEach(terminal::log);
+        new OwnTables(installation.requireWriter(), terminal::log).refresh();
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       terminal.print(

@@ -52,8 +52,7 @@ public final class MigrateCommand extends InstallationCommand {
       }
       progress.setStep("ClickHouse and Kafka");
       done.addAll(Migrations.apply(installation));
-      progress.setStep("own tables");
-      done.addAll(Migrations.applyOwnTables(installation));
+      installation.applyOwnTables(done::add);
     }
     done.forEach(terminal::print);
     if (done.isEmpty()) {

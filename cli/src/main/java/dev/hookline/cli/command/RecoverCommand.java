@@ -21,7 +21,7 @@ import dev.hookline.maintenance.recovery.MissingSpan;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
-import dev.hookline.schema.own.OwnTables;
+import dev.hookline.schema.OwnTables;
 import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,8 +105,8 @@ public final class RecoverCommand extends InstallationCommand {
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore);
-      new OwnTables(installation.requireWriter()).refresh().forEach(terminal::log);
-      Migrations.applyOwnTables(installation).forEach(terminal::log);
+      new OwnTables(installation.requireWriter(), terminal::log).refresh();
+      installation.applyOwnTables(terminal::log);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),

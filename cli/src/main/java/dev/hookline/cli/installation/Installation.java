@@ -22,6 +22,7 @@ import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.OwnTables;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
 import java.net.URI;
@@ -31,6 +32,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * An installation, as its file describes it: {@code conf/compose.yaml}, or the file that {@code
@@ -204,6 +206,15 @@ public record Installation(
         clickhouse.analystPassword.reveal(),
         MigrationSettings.DEFAULT_STATEMENT_TIMEOUT,
         clickhouse.cluster.orElse(""));
+  }
+
+  /** Applies the files of the own tables. It waits 30 s for each table's first refresh. */
+  public void applyOwnTables(Consumer<String> report) {
+    clickhouse
+        .migrationPassword
+        .map(password -> client(clickhouse.migrationUser, password))
+        .map(client -> client.withTimeout(Duration.ofSeconds(30)))
+        .ifPresent(client -> new OwnTables(client, report).apply(tables));
   }
 
   private static <T> T require(String setting, Optional<T> value) {

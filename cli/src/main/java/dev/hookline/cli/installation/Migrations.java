@@ -1,22 +1,16 @@
 package dev.hookline.cli.installation;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.TopicSetup;
-import dev.hookline.config.Secret;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.own.OwnTables;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
 public final class Migrations {
-
-  private static final Duration OWN_TABLE_TIMEOUT = Duration.ofSeconds(30);
 
   private Migrations() {}
 
@@ -45,17 +39,5 @@ public final class Migrations {
     }
     done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
     return done;
-  }
-
-  /**
-   * Applies the files of the own tables, as {@link OwnTables#apply} does. The schema must exist.
-   */
-  public static List<String> applyOwnTables(Installation installation) {
-    Installation.ClickHouse server = installation.clickhouse();
-    String password = server.migrationPassword().map(Secret::reveal).orElse("");
-    ClickHouseClient client =
-        new ClickHouseClient(
-            server.url(), server.migrationUser(), password, server.database(), OWN_TABLE_TIMEOUT);
-    return new OwnTables(client).apply(installation.tables());
   }
 }

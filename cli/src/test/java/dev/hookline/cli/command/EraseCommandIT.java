@@ -8,7 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.own.OwnTables;
+import dev.hookline.schema.OwnTables;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -50,7 +50,7 @@ class EraseCommandIT {
     Files.writeString(
         tables.resolve("pushers.sql"),
         "-- every: 1d\nSELECT actor_login, JSONExtractString(payload, 'pusher', 'email') AS email FROM v_events_with_payloads");
-    new OwnTables(writer).apply(tables);
+    new OwnTables(writer, line -> {}).apply(tables);
     String pushers = "SELECT * FROM " + writer.database() + "_own.pushers";
     assertThat(writer.text(pushers, "TSV")).isEqualTo("ada\tal@example.com\n");
 

@@ -36,6 +36,13 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
 
   private record QuietSource(String org, String source, String last) {}
 
+  /** Selects only the name of each error, because its message can quote a payload. */
+  private static final String FAILED_REFRESHES =
+      """
+      SELECT database || '.' || view || ' (' || extract(exception, '(?s).*[(]([A-Z_]{4,})[)]') || ')'
+      FROM system.view_refreshes
+      WHERE database = currentDatabase() || '_own' AND exception != '' AND NOT startsWith(view, '_')""";
+
   private record Stored(
       long rows,
       long age,
@@ -52,6 +59,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
       warnOfUnauthorizedSources(status);
+      warnOfFailedRefreshes(status);
       status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
       // The error code depends on the file: 107 for a column, 1001 for its marks.
@@ -103,6 +111,16 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     }
     status.set(Figure.UNAUTHORIZED_SOURCES, status.refusalWarnings.size());
     status.warnings.addAll(status.refusalWarnings);
+  }
+
+  private void warnOfFailedRefreshes(Status status) {
+    try {
+      for (String table : clickHouse.strings(Sql.of(FAILED_REFRESHES))) {
+        status.addWarning("the refresh of " + table + " failed: run 'hookline migrate'");
+      }
+    } catch (ClickHouseException e) {
+      // The grant is optional, and without it there are no own tables.
+    }
   }
 
   private void readFacts(Status status) {

@@ -49,9 +49,6 @@ public record StatusReader(
     if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {
       SyncProbe.checkTables(clickHouse).ifPresent(status.warnings::add);
     }
-    if (status.isUp(Component.CLICKHOUSE)) {
-      status.warnings.addAll(OwnTablesProbe.warnings(clickHouse));
-    }
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
     if (status.isUp(Component.FLINK)) {
       new SinkProbe(client).readInto(status);

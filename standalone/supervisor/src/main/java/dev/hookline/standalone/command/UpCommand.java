@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkResult;
@@ -158,7 +157,7 @@ public final class UpCommand implements Callable<Integer> {
   private int report(Terminal terminal, StackState state) {
     Installation installation = loadInstallation();
     // The stack already accepts events, so a slow query delays none of them.
-    Migrations.applyOwnTables(installation).forEach(terminal::log);
+    installation.applyOwnTables(terminal::log);
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     String problem = remainingProblem(state, installation);
