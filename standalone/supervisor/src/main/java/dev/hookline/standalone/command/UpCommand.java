@@ -66,6 +66,9 @@ public final class UpCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
   private boolean json;
 
+  @Option(names = "--child", hidden = true, description = "This process was started by --detach.")
+  private boolean child;
+
   UpCommand(CliContext context) {
     this.context = context;
   }
@@ -156,8 +159,10 @@ public final class UpCommand implements Callable<Integer> {
 
   private int report(Terminal terminal, StackState state) {
     Installation installation = loadInstallation();
-    // The stack already accepts events, so a slow query delays none of them.
-    installation.applyOwnTables(terminal::log);
+    if (!child) {
+      // The stack already accepts events, so a slow query delays none of them.
+      installation.applyOwnTables(terminal::log);
+    }
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     String problem = remainingProblem(state, installation);

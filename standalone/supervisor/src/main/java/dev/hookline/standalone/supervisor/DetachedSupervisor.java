@@ -55,6 +55,7 @@ public final class DetachedSupervisor {
             System.getProperty("java.class.path"),
             HooklineMain.class.getName(),
             "up",
+            "--child",
             "--config",
             settings.gatewayConfig().toString());
     try (DirectoryLock startLock = lockLog(home)) {
