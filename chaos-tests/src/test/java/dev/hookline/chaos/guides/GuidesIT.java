@@ -35,17 +35,26 @@ class GuidesIT {
     shell.follow(guide);
   }
 
-  /** No event has had a pull request, so the job has no writer for that table. */
+  /**
+   * No event has had a pull request, so the job has no writer for that table. The job's user may
+   * not see the database of own tables.
+   */
   @Test
   void summingViewsSurviveARestartOfTheTaskManagerAndAreNamed() throws IOException {
     shell.run(
         """
-        for table in normalized_events pull_requests; do
-          curl -sSf -u "hookline_migration:$(cat .hookline/passwords/migration)" \\
-            'http://127.0.0.1:8123/?database=hookline' --data-binary "CREATE MATERIALIZED VIEW
-              sum_of_$table ENGINE = SummingMergeTree ORDER BY org
-              AS SELECT org, count() AS total FROM $table GROUP BY org"
-        done""");
+        sql() {
+          login=hookline_migration:$(cat .hookline/passwords/migration)
+          curl -sS --fail-with-body -u "$login" http://127.0.0.1:8123 --data-binary "$1"
+        }
+        sum() {
+          sql "CREATE MATERIALIZED VIEW $1 ENGINE = SummingMergeTree ORDER BY org
+            AS SELECT org, count() AS total FROM hookline.$2 GROUP BY org"
+        }
+        sql 'CREATE DATABASE IF NOT EXISTS hookline_own'
+        sum hookline.sum_of_normalized_events normalized_events
+        sum hookline.sum_of_pull_requests pull_requests
+        sum hookline_own.hidden_sum normalized_events""");
     for (var process : shell.stack.home.state().orElseThrow().processes()) {
       if (process.name().startsWith("flink-tm")) {
         ProcessHandle taskManager = ProcessHandle.of(process.pid()).orElseThrow();
@@ -69,8 +78,13 @@ class GuidesIT {
           .untilAsserted(
               () ->
                   assertThat(shell.run(command))
-                      .contains("sum_of_normalized_events", "sum_of_pull_requests", "own-tables.md")
+                      .contains(
+                          "sum_of_normalized_events",
+                          "sum_of_pull_requests",
+                          "hidden_sum",
+                          "own-tables.md")
                       .doesNotContain("fill_events_by_hour"));
     }
+    shell.run("sql 'DROP VIEW hookline_own.hidden_sum'");
   }
 }
