@@ -7,6 +7,8 @@ import { element, setText, withPlainTimes } from "./dom.js";
 
 const TIMEOUT_MS = 60_000;
 const STATES = { up: ["good", "Up"], "not ready": ["bad", "Not ready"], down: ["bad", "Down"] };
+const SETTINGS_REJECTED =
+  "The gateway rejects its new settings, and keeps the old ones. “hookline status” names the key.";
 
 function part(name, title, purpose) {
   return element(
@@ -104,7 +106,8 @@ function show(status, org) {
   const refused = (status.refusalWarnings ?? []).filter(
     (text) => !org || text.startsWith(`${org}/`),
   );
-  const warnings = [...factWarnings, ...refused].join("\n");
+  const settings = status.settingsRejected ? [SETTINGS_REJECTED] : [];
+  const warnings = [...factWarnings, ...refused, ...settings].join("\n");
   setText(document.getElementById("fact-warnings"), withPlainTimes(warnings));
   setText(reason, badge.title);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {

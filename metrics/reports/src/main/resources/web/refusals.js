@@ -19,9 +19,9 @@ const REASONS = {
   ],
   "signature-mismatch": [
     "The signature does not match",
-    "Set the same secret at the sender and in the gateway's file. If the sender issues the secret, " +
-      "add it with “hookline connect SENDER ORGANISATION --secret”. If the secrets are equal, check " +
-      "the expiry, that no proxy changes the body, and “signed” and “key” of a custom source.",
+    "The sender has another secret. Run this source's “hookline connect” again: it prints Hookline's " +
+      "secret, and with “--secret” it adds the sender's. Or correct “secrets” in the gateway's file. " +
+      "If the secrets are equal, check that no proxy changes the body, and a custom source's “signed” and “key”.",
   ],
   "signature-timestamp": [
     "The timestamp is over 5 minutes off",

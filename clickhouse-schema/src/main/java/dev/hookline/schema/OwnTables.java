@@ -137,7 +137,9 @@ public final class OwnTables {
     String select = client.one(format, String.class);
     require(select.matches("(?s)[(\\s]*(SELECT|WITH)\\b.*"), "the statement must be a SELECT");
     // After an erasure, the other table could be refreshed later than this table.
-    require(!select.contains(database + "."), "it must not read an own table; read the views");
+    require(
+        !select.contains(database) && !select.matches("(?s).*\\bmerge\\(.*"),
+        "it must not read an own table, or use merge(); read the views");
     return """
         REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()
         DEFINER = hookline_tables SQL SECURITY DEFINER AS (%s)"""

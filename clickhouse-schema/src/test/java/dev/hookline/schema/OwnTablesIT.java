@@ -94,6 +94,7 @@ class OwnTablesIT {
           1d   | SELECT * FROM file('/etc/hosts', CSV, 'a String') | file
           1d   | SELECT name FROM system.users                     | ACCESS_DENIED
           1d   | SELECT * FROM `hookline_own`.paid                 | must not read an own table
+          1d   | SELECT * FROM merge(REGEXP('own$'), 'paid')       | must not read an own table
           1d   | SELECT toUInt8(org) AS n FROM v_events            | Cannot parse
           0s   | SELECT 1                                          | 'every' must be
           soon | SELECT 1                                          | 'every' must be

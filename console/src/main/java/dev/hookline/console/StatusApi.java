@@ -66,8 +66,8 @@ final class StatusApi {
   }
 
   /**
-   * Returns the body of {@code /api/pipeline}. Of the gateway's settings, it has only the refusals.
-   * An error may quote a payload, so it is hidden with people.
+   * Returns the body of {@code /api/pipeline}. Of the gateway's settings, it has only the refusals,
+   * and whether they are rejected. An error may quote a payload, so it is hidden with people.
    *
    * @param org whose facts count; empty for all organisations
    */
@@ -87,6 +87,7 @@ final class StatusApi {
         "components", components,
         "refusals", status.gatewaySettings().path("refusals"),
         "refusalWarnings", status.refusalWarnings(),
+        "settingsRejected", status.gatewaySettings().hasNonNull("rejected"),
         "problems",
             people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),
         "figures", status.figures(),

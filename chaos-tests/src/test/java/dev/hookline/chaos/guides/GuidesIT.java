@@ -30,7 +30,12 @@ class GuidesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/read/materialized-views.md", "docs/connect/own-webhooks.md"})
+  @ValueSource(
+      strings = {
+        "docs/read/materialized-views.md",
+        "docs/connect/own-webhooks.md",
+        "docs/connect/custom-sources.md"
+      })
   void everyCommandPrintsWhatTheGuideShows(String guide) throws IOException {
     shell.follow(guide);
   }

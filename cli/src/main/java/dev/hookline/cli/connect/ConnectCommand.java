@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
       ConnectFluxCommand.class,
       ConnectSecretCommand.Alertmanager.class,
       ConnectSecretCommand.Api.class,
-      ConnectSecretCommand.Git.class
+      ConnectSecretCommand.Git.class,
+      ConnectCustomCommand.class
     },
     mixinStandardHelpOptions = true)
 public final class ConnectCommand {

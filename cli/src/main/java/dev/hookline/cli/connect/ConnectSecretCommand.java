@@ -8,6 +8,7 @@ import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
+import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
 import java.io.IOException;
@@ -26,7 +27,10 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   private final String source;
   private final String instructions;
 
-  @Parameters(paramLabel = "ORG", description = "The organisation in Hookline, such as my-company.")
+  @Parameters(
+      index = "0",
+      paramLabel = "ORG",
+      description = "The organisation in Hookline, such as my-company.")
   private String org;
 
   @Option(
@@ -44,6 +48,15 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   /** Returns the secrets to store. A second run keeps the secret, which a provider may be using. */
   List<Secret> secrets(List<Secret> stored) {
     return stored.isEmpty() ? List.of(newSecret()) : stored;
+  }
+
+  String source() {
+    return source;
+  }
+
+  /** Returns the source's description by its name, if the user has written one. */
+  Map<String, SourceDescription> descriptions() {
+    return Map.of();
   }
 
   String instructions() {
@@ -67,12 +80,17 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    ConnectionStore.Key key = new ConnectionStore.Key(org, source);
+    // An invalid description or secret would block the gateway's reloads and its next start.
+    OrganisationConfig organisation =
+        new OrganisationConfig(Map.of(), descriptions(), Optional.empty());
+    ConnectionStore.Key key = new ConnectionStore.Key(org, source());
     try (Connection connection = Connection.open(context, installationOption, key)) {
       Optional<String> address = url.or(connection::knownUrl);
       List<Secret> secrets = secrets(connection.secrets());
       if (!secrets.isEmpty()) {
-        validate(secrets);
+        var unused =
+            organisation.withSecrets(
+                Map.of(key.source(), WebhookSecret.listOf(secrets.toArray(Secret[]::new))));
         connection.save(secrets, address, sections(connection));
         connection.activate();
       }
@@ -80,7 +98,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
       String gateway = connection.installation().gateway().toString();
       instructions()
           .replace("{url}", address.orElse(gateway))
-          .replace("{source}", source)
+          .replace("{source}", key.source())
           .replace("{org}", org)
           .replace("{secret}", secrets.isEmpty() ? "" : secrets.get(0).reveal())
           .lines()
@@ -99,16 +117,6 @@ abstract class ConnectSecretCommand extends InstallationCommand {
               .formatted(secrets.size()));
       return ExitCode.OK;
     }
-  }
-
-  /**
-   * Validates the secrets as the gateway does. An invalid secret would block its reloads and its
-   * next start.
-   */
-  private void validate(List<Secret> secrets) {
-    var unused =
-        new OrganisationConfig(
-            Map.of(source, WebhookSecret.listOf(secrets.toArray(Secret[]::new))), Optional.empty());
   }
 
   @Command(

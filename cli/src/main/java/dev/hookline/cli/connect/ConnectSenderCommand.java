@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 /** Connects a sender that may issue its secrets itself, such as Stripe. */
 public class ConnectSenderCommand extends ConnectSecretCommand {
 
-  private static final String INSTRUCTIONS =
+  static final String INSTRUCTIONS =
       """
       Add a webhook at the sender (docs/connect/own-webhooks.md).
         URL      {url}/webhooks/{source}/{org}
         Secret   {secret}
       If the sender issues a secret of its own, store that:
-        hookline connect %s {org} --secret
+        hookline connect %s --secret
       """;
 
   @Option(
@@ -39,7 +39,8 @@ public class ConnectSenderCommand extends ConnectSecretCommand {
                 Stream.of(StandardWebhooksProvider.NAME), CustomSources.shipped().keySet().stream())
             .toList()) {
       String name = source.replace(CustomSources.PREFIX, "");
-      ConnectSenderCommand command = new ConnectSenderCommand(source, INSTRUCTIONS.formatted(name));
+      ConnectSenderCommand command =
+          new ConnectSenderCommand(source, INSTRUCTIONS.formatted(name + " {org}"));
       command.context = context;
       CommandLine line = new CommandLine(command);
       line.getCommandSpec()

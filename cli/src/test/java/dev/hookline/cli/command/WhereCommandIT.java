@@ -96,7 +96,7 @@ class WhereCommandIT {
   @Test
   void aDeliveryIsOneLine() {
     assertThat(installation.output("where", "--org=acme", "1"))
-        .matches("delivery of github ping, received at 20\\S+Z: Stored once.\n");
+        .matches("delivery of github ping, received at 20\\S+Z: Stored once\\..*\n");
   }
 
   @Test

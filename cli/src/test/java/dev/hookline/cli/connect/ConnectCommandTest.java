@@ -14,6 +14,8 @@ import dev.hookline.importer.api.GitHubAppApi;
 import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.fake.GitHubManifests;
 import dev.hookline.importer.fake.GitLabHooks;
+import dev.hookline.provider.Provider;
+import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -147,6 +149,24 @@ class ConnectCommandTest {
       assertThat(connect(source, "acme")).isEqualTo(first);
     }
     assertThat(connect("pagerduty", "acme").exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
+  void aDescriptionIsValidatedAndStoredForTheGateway(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("billing.yaml"), "signature: header:S\nhash: md5");
+    assertThat(connect("custom", "acme", file.toString()).err()).contains("billing.yaml", "hash");
+    assertThat(home).isEmptyDirectory();
+
+    Files.writeString(file, "signature: header:S\ntype: kind");
+    assertThat(connect("custom", "acme", file.toString()).out())
+        .contains("/webhooks/custom-billing/acme");
+    assertThat(
+            ConnectedSecrets.addTo(Map.of(), store())
+                .get("acme")
+                .provider("custom-billing")
+                .flatMap(Provider::eventTypeField))
+        .hasValue("kind");
   }
 
   @Test

@@ -72,6 +72,11 @@ public final class JsonBody {
     if (body.length == 0) {
       throw new MalformedBodyException("the body is empty");
     }
+    // No signature covers Content-Type. Read as a form, signed JSON could yield a forged payload.
+    if (contentType == ContentType.FORM && !Character.isLetterOrDigit(body[0]) && body[0] != '_') {
+      throw new MalformedBodyException(
+          "a form must start with a field name, such as 'payload'; for JSON, set Content-Type to application/json");
+    }
     try (JsonParser parser = parser(contentType, body)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new MalformedBodyException("the JSON must be an object");

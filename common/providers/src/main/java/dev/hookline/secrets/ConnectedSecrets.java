@@ -3,6 +3,7 @@ package dev.hookline.secrets;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.provider.custom.SourceDescription;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,9 @@ public final class ConnectedSecrets {
 
   /** The name of a secret that replaces a public one. */
   public static final String DEMO_NAME = "private-demo";
+
+  /** The section of a connection that describes its custom source. */
+  public static final String DESCRIPTION = "description";
 
   private ConnectedSecrets() {}
 
@@ -43,7 +47,11 @@ public final class ConnectedSecrets {
       sourceSecrets.addAll(configured.secrets().getOrDefault(key.source(), List.of()));
       Map<String, List<WebhookSecret>> secrets = new HashMap<>(configured.secrets());
       secrets.put(key.source(), withoutDuplicates(sourceSecrets));
-      connected.put(key.org(), configured.withSecrets(secrets));
+      Map<String, SourceDescription> sources = new HashMap<>(configured.sources());
+      store
+          .read(key, DESCRIPTION, SourceDescription.class)
+          .ifPresent(description -> sources.put(key.source(), description));
+      connected.put(key.org(), new OrganisationConfig(secrets, sources, configured.rateLimit()));
     }
     return connected;
   }

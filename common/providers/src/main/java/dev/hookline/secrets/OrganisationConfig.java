@@ -50,7 +50,7 @@ public record OrganisationConfig(
   }
 
   /** Returns a copy with other secrets. */
-  OrganisationConfig withSecrets(Map<String, List<WebhookSecret>> newSecrets) {
+  public OrganisationConfig withSecrets(Map<String, List<WebhookSecret>> newSecrets) {
     return new OrganisationConfig(newSecrets, sources, rateLimit);
   }
 
@@ -89,7 +89,7 @@ public record OrganisationConfig(
 
   /** Says which sources exist, for the error about an unknown one. */
   public static String knownSources() {
-    return "known: %s, %s. Describe any other sender under the organisation's 'sources' (docs/connect/custom-sources.md)"
+    return "known: %s, %s. Describe any other sender under the organisation's 'sources', or with 'hookline connect custom' (docs/connect/custom-sources.md)"
         .formatted(Providers.names(), String.join(", ", CustomSources.shipped().keySet()));
   }
 

@@ -109,6 +109,15 @@ class JsonBodyTest {
         .hasMessageContaining("percent-encoding");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"name\":", " \n{\"name\":", "\uFEFF{\"name\":", "["})
+  void signedJsonIsNoForm(String start) {
+    byte[] body = (start + "\"x&payload=%7B%7D&y\"}").getBytes(UTF_8);
+
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, body))
+        .hasMessageContaining("application/json");
+  }
+
   @Test
   void aFormsLastCharacterMayBeEncoded() {
     assertThatCode(() -> JsonBody.validate(ContentType.FORM, "payload=%7B%7D".getBytes(UTF_8)))

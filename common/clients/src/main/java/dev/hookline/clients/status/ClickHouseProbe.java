@@ -116,7 +116,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   private void warnOfFailedRefreshes(Status status) {
     try {
       for (String table : clickHouse.strings(Sql.of(FAILED_REFRESHES))) {
-        status.addWarning("the refresh of " + table + " failed: run 'hookline migrate'");
+        status.viewWarnings.add("the refresh of " + table + " failed: run 'hookline migrate'");
       }
     } catch (ClickHouseException e) {
       // The grant is optional, and without it there are no own tables.

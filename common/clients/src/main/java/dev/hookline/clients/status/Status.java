@@ -112,7 +112,7 @@ public final class Status {
     return problems;
   }
 
-  /** Returns one line for each materialized view that may be inexact. It quotes no payload. */
+  /** Returns one line for each inexact view and each failed own table. It quotes no payload. */
   public List<String> viewWarnings() {
     return viewWarnings;
   }

@@ -42,7 +42,11 @@ final class SignatureScheme {
     }
     return signatures(headers).isEmpty()
         ? Optional.of(
-            "%s must hold %d bytes in hex or base64".formatted(signature, description.hash().bytes))
+            "%s must hold %d bytes in hex or base64%s"
+                .formatted(
+                    signature,
+                    description.hash().bytes,
+                    signature.entries(headers).isEmpty() ? ", but is missing" : ""))
         : Optional.empty();
   }
 

@@ -96,11 +96,15 @@ public record SourceDescription(
         "id",
         "is missing, and the body has the time of signing, so each retry would be a new event; set it");
     require(
-        time.isEmpty() || !time.equals(timestamp),
+        time.filter(timestamp.orElse("")::equalsIgnoreCase).isEmpty(),
         "time",
         "is the time of signing, which differs in a retry; name the event's own time, or remove it");
     require(
         id.isPresent() || !retriesDiffer, "retriesDiffer", "needs 'id'; set that, or remove this");
+    require(
+        id.isPresent() || echo.isEmpty(),
+        "echo",
+        "needs 'id', which tells an event from a handshake; set that");
   }
 
   private static void require(boolean condition, String key, String error) {

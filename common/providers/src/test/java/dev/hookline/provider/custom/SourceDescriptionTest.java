@@ -58,6 +58,7 @@ class SourceDescriptionTest {
           signature: 'header:S', timestamp: 'header:T'               | signed        | lacks {timestamp}
           signature: 'header:S', timestamp: sent                     | id            | a new event
           signature: 'header:S', id: i, timestamp: t, time: t        | time          | differs in a retry
+          signature: 'header:S', echo: challenge                     | echo          | needs 'id'
           signature: 'header:S', retriesDiffer: true                 | retriesDiffer | needs 'id'
           signature: 'header:S', echo: 'header:Challenge'            | echo          | top-level field
           """)

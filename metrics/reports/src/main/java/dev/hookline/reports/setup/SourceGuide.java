@@ -146,7 +146,14 @@ record SourceGuide(
                       "(Reconciliation|Install|Upgrade)Succeeded",
                       "List your services in the Alert's eventSources.",
                       FREQUENCY,
-                      LEAD_TIME))));
+                      LEAD_TIME))),
+          new SourceGuide(
+              "custom",
+              "Your own webhooks",
+              "hookline connect stripe %s",
+              "Events of Stripe or any other sender, for SQL (docs/connect/own-webhooks.md).",
+              "",
+              List.of()));
 
   /** Returns a source whose events count for no metric, such as Standard Webhooks. */
   static SourceGuide other(String name) {

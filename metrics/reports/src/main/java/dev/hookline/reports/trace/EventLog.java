@@ -52,7 +52,10 @@ public record EventLog(ClickHouseClient clickhouse, String org) {
     String state = delivery.text("state");
     String decision = state.equals("open") ? "" : " The reject was " + state + ".";
     return switch (delivery.text("reason")) {
-      case "" -> "Stored once.";
+      case "" ->
+          delivery.json().path("happened_at").isNull()
+              ? "Stored once. It has no readable time, so the time of receipt counts."
+              : "Stored once.";
       case "identity_conflict" ->
           "Not stored: another body with this id arrived earlier, and that one counts." + decision;
       case "window_expired" -> "Stored, but missing from the hourly metrics." + decision;
