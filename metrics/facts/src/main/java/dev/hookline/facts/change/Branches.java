@@ -1,5 +1,6 @@
 package dev.hookline.facts.change;
 
+import dev.hookline.facts.graph.BranchLog;
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
@@ -8,6 +9,7 @@ import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -34,7 +36,7 @@ final class Branches {
 
   /** Returns whether a pull request from a branch was merged that is no promotion. */
   boolean isTopic(String branch) {
-    return mergedByBranch.get(branch).stream().anyMatch(request -> !isPromotion(request));
+    return mergedByBranch.stream(branch).anyMatch(request -> !isPromotion(request));
   }
 
   /**
@@ -54,18 +56,17 @@ final class Branches {
    * branch was created again since, the pushes start there.
    */
   List<BranchPush> pushesOf(PullRequestHistory request) {
-    String branch = request.branch();
-    List<PullRequestHistory> merges = mergedByBranch.get(branch);
-    int earlierMerges = Timeline.countBefore(merges, PullRequestHistory::end, request.end());
-    Instant since = earlierMerges == 0 ? Instant.MIN : merges.get(earlierMerges - 1).end();
-    List<BranchPush> pushes = history.branches().to(branch);
-    int first = Timeline.countUntil(pushes, BranchPush::at, since);
-    int end = endOfPushes(pushes, request);
-    int start = Math.max(first, end - 1);
-    while (start > first && !startsBranch(pushes.get(start))) {
-      start--;
-    }
-    return pushes.subList(start, end);
+    Instant since =
+        mergedByBranch
+            .before(request.branch(), merge -> !merge.end().isBefore(request.end()))
+            .findFirst()
+            .map(PullRequestHistory::end)
+            .orElse(Instant.MIN);
+    Stream<BranchPush> newestFirst =
+        fromLastPush(request).takeWhile(push -> push.at().isAfter(since));
+    List<BranchPush> pushes = Timeline.takeThrough(newestFirst, this::startsBranch);
+    Collections.reverse(pushes);
+    return pushes;
   }
 
   /**
@@ -80,18 +81,18 @@ final class Branches {
   }
 
   /**
-   * Returns the index after a pull request's last push. A push that is dated by its receipt can be
-   * later than the merge of its commit.
+   * Returns a pull request's last push, and then the earlier pushes to its branch. A push that is
+   * dated by its receipt can be later than the merge of its commit.
    */
-  private int endOfPushes(List<BranchPush> pushes, PullRequestHistory request) {
-    int end = Timeline.countUntil(pushes, BranchPush::at, request.end());
-    for (int i = end; i < Math.min(pushes.size(), end + MAX_LATE_PUSHES); i++) {
-      if (pushes.get(i).after().equals(request.latest().headSha())
-          && !history.log().firstSeen(pushes.get(i)).isEmpty()) {
-        return i + 1;
-      }
-    }
-    return end;
+  private Stream<BranchPush> fromLastPush(PullRequestHistory request) {
+    BranchLog log = history.branches();
+    return log.after(request.branch(), request.end())
+        .limit(MAX_LATE_PUSHES)
+        .filter(push -> push.after().equals(request.latest().headSha()))
+        .filter(push -> !history.log().firstSeen(push).isEmpty())
+        .findFirst()
+        .map(late -> Stream.concat(Stream.of(late), log.before(late)))
+        .orElseGet(() -> log.until(request.branch(), request.end()));
   }
 
   /**
@@ -115,7 +116,7 @@ final class Branches {
     }
     return !startsWithOwnWork(pushesOf(request))
         && (hasEarlier(history.requests().mergedInto(latest.headRef()), request)
-            || hasEarlier(history.requests().mergedAs(latest.headSha()), request));
+            || hasEarlier(history.requests().mergedAs(latest.headSha()).stream(), request));
   }
 
   /** A stack is merged into its lowest pull request, which is still a change of its own. */
@@ -128,8 +129,8 @@ final class Branches {
             .anyMatch(push -> push.created() || !isMergeCommit(push.after()));
   }
 
-  private static boolean hasEarlier(List<PullRequestHistory> merged, PullRequestHistory request) {
-    return merged.stream()
+  private static boolean hasEarlier(Stream<PullRequestHistory> merged, PullRequestHistory request) {
+    return merged
         .filter(other -> other.latest().number() != request.latest().number())
         .limit(1)
         .anyMatch(other -> !other.end().isAfter(request.end()));

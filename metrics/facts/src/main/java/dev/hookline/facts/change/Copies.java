@@ -196,7 +196,7 @@ final class Copies {
     if (!byFingerprint.isFirst(fingerprint, first)) {
       return List.of();
     }
-    List<Commit> commits = byFingerprint.get(fingerprint).stream().limit(MAX_COPIES + 1L).toList();
+    List<Commit> commits = byFingerprint.stream(fingerprint).limit(MAX_COPIES + 1L).toList();
     for (int i = 0; i + 1 < commits.size() && commits.size() <= MAX_COPIES; i++) {
       Commit oldest = commits.get(i);
       Change original = changes.withCommit(oldest.sha());

@@ -1,7 +1,6 @@
 package dev.hookline.facts.change;
 
 import dev.hookline.facts.graph.PullRequestHistory;
-import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.Mentions;
 import java.util.ArrayList;
@@ -58,9 +57,11 @@ public record Revert(Change change, Change original) {
     List<Change> originals = namedOriginals(changes, change);
     String title = change.mentions().get(0).revertedTitle();
     if (originals.isEmpty() && !title.isEmpty()) {
-      List<Change> withTitle = byTitle.get(title);
-      int earlierCount = Timeline.countBefore(withTitle, Change::mergedAt, change.mergedAt());
-      originals = withTitle.subList(Math.max(0, earlierCount - 1), earlierCount);
+      originals =
+          byTitle
+              .before(title, other -> !other.mergedAt().isBefore(change.mergedAt()))
+              .limit(1)
+              .toList();
     }
     return originals.stream().map(original -> new Revert(change, original)).toList();
   }

@@ -158,7 +158,7 @@ final class DeployedCommits {
    */
   private String guessCommit(Deployment deployment) {
     String branch = deployment.code().ref();
-    if (history.branches().to(branch).isEmpty()) {
+    if (history.branches().first(branch) == null) {
       branch = history.defaultBranch();
       if (shipsOtherBranches && !history.branches().hasGap(branch, deployment.createdAt())) {
         return "";

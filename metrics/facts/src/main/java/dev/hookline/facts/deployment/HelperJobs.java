@@ -45,7 +45,7 @@ final class HelperJobs {
     }
     Patterns.Decision decision = decide(status.job());
     return decision.decidedBy() == DecidedBy.NOBODY
-        ? !ofDeployingJobs.get(WorkflowTarget.of(status)).isEmpty()
+        ? ofDeployingJobs.first(WorkflowTarget.of(status)) != null
         : !decision.matches();
   }
 

@@ -4,6 +4,8 @@ import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.incremental.Relation;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The pushes to each branch. A merge stands for its push if that push was not reported. */
 public final class BranchLog {
@@ -19,32 +21,38 @@ public final class BranchLog {
     byBranch = pushes.index(BranchPush::branch, BranchPush.ORDER);
   }
 
-  /** Returns the pushes to a branch, oldest first. */
-  public List<BranchPush> to(String branch) {
-    return byBranch.get(branch);
+  /** Returns the first push to a branch, or null. */
+  public @Nullable BranchPush first(String branch) {
+    return byBranch.first(branch);
+  }
+
+  /** Returns the pushes to a branch at or before a time, newest first. */
+  public Stream<BranchPush> until(String branch, Instant at) {
+    return byBranch.before(branch, push -> push.at().isAfter(at));
+  }
+
+  /** Returns the pushes to a branch after a time, oldest first. */
+  public Stream<BranchPush> after(String branch, Instant at) {
+    return byBranch.from(branch, push -> push.at().isAfter(at));
+  }
+
+  /** Returns the earlier pushes to the branch of a push, newest first. */
+  public Stream<BranchPush> before(BranchPush push) {
+    return byBranch.before(push.branch(), other -> BranchPush.ORDER.compare(other, push) >= 0);
   }
 
   /** Returns the commit of a branch at a time; empty if it is unknown. */
   public String tip(String branch, Instant at) {
-    List<BranchPush> toBranch = to(branch);
-    int count = Timeline.countUntil(toBranch, BranchPush::at, at);
-    return count == 0 ? "" : toBranch.get(count - 1).after();
+    return until(branch, at).findFirst().map(BranchPush::after).orElse("");
   }
 
   /** Returns whether the branch's next push after a time does not start at its known commit. */
   public boolean hasGap(String branch, Instant at) {
-    List<BranchPush> toBranch = to(branch);
-    int next = Timeline.countUntil(toBranch, BranchPush::at, at);
-    return next < toBranch.size() && !toBranch.get(next).before().equals(tip(branch, at));
+    return after(branch, at).limit(1).anyMatch(next -> !next.before().equals(tip(branch, at)));
   }
 
   Relation<BranchPush> pushes() {
     return pushes;
-  }
-
-  /** Returns the earlier pushes to the branch of a push, oldest first. */
-  List<BranchPush> before(BranchPush push) {
-    return byBranch.before(push.branch(), push);
   }
 
   static boolean hasLostPush(PullRequestHistory merged, PushLog log) {

@@ -6,8 +6,8 @@ import dev.hookline.facts.incremental.Index;
 import dev.hookline.model.PullRequestChange;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -78,7 +78,7 @@ public final class BranchStarts {
 
   boolean isLongLived(String branch) {
     return branch.equals(defaultBranch)
-        || !requests.mergedInto(branch).isEmpty()
+        || requests.mergedInto(branch).findFirst().isPresent()
         || catalog.releaseBranches().matches(branch);
   }
 
@@ -105,10 +105,10 @@ public final class BranchStarts {
 
   /** The base is named by the next event of the branch's pull request, or is the default branch. */
   UnknownStart unknownStart(String branch, Instant at) {
-    List<PullRequestChange> states = statesByBranch.get(branch);
-    int next = Timeline.countBefore(states, PullRequestChange::at, at);
-    String base = next < states.size() ? states.get(next).baseRef() : defaultBranch;
-    String baseSha = next < states.size() ? states.get(next).baseSha() : "";
+    Optional<PullRequestChange> next =
+        statesByBranch.from(branch, state -> !state.at().isBefore(at)).findFirst();
+    String base = next.map(PullRequestChange::baseRef).orElse(defaultBranch);
+    String baseSha = next.map(PullRequestChange::baseSha).orElse("");
     return new UnknownStart(
         at,
         baseSha.isEmpty() ? branches.tip(base, at) : baseSha,

@@ -97,8 +97,7 @@ final class Edges {
   }
 
   private void addPush(BranchPush push) {
-    List<BranchPush> earlier = branches.before(push);
-    String previousTip = tipAfter(earlier, earlier.size());
+    String previousTip = tipBefore(push);
     String beforeSha = push.before().isEmpty() ? previousTip : push.before();
     push.commits().forEach(commit -> addEdge(push.after(), commit.sha(), Basis.STATED));
     if (isReset(push, beforeSha)) {
@@ -109,26 +108,24 @@ final class Edges {
       addFastForward(push, beforeSha, previousTip);
     } else if (starts.isLongLived(push)
         && !starts.isShared(push)
-        && !earlier.isEmpty()
-        && rebases(push, earlier.get(earlier.size() - 1).commits())) {
+        && branches.before(push).limit(1).anyMatch(previous -> rebases(push, previous.commits()))) {
       // The lower branch of a stack keeps the work that was merged into it.
       guess(push.after(), beforeSha, Basis.ORDER);
     } else {
       // Most force pushes replace only the commits of the previous push.
-      guessStart(push, baseOfLast(earlier));
+      guessStart(push, baseOfLast(branches.before(push).limit(MAX_FORCE_PUSHES).toList()));
     }
     addCommit(push.after());
   }
 
-  private static String tipAfter(List<BranchPush> pushes, int count) {
-    return count == 0 ? "" : pushes.get(count - 1).after();
+  private String tipBefore(BranchPush push) {
+    return branches.before(push).findFirst().map(BranchPush::after).orElse("");
   }
 
   /** Returns the commit that the last push without force followed; empty if it is unknown. */
-  private String baseOfLast(List<BranchPush> pushes) {
-    for (int i = pushes.size() - 1; i >= Math.max(0, pushes.size() - MAX_FORCE_PUSHES); i--) {
-      BranchPush push = pushes.get(i);
-      String beforeSha = push.before().isEmpty() ? tipAfter(pushes, i) : push.before();
+  private String baseOfLast(List<BranchPush> newestFirst) {
+    for (BranchPush push : newestFirst) {
+      String beforeSha = push.before().isEmpty() ? tipBefore(push) : push.before();
       if (push.created() || beforeSha.isEmpty() || isReset(push, beforeSha)) {
         return "";
       } else if (!push.forced()) {
@@ -298,8 +295,8 @@ final class Edges {
   /** The provider's first push probably contains the tip of a clone that ends before that push. */
   private void addClone(CloneObjects git, String defaultBranch) {
     git.gaps().forEach((sha, earlierTip) -> guess(sha, earlierTip, Basis.ORDER));
-    if (!git.tip().isEmpty() && !branches.to(defaultBranch).isEmpty()) {
-      BranchPush first = branches.to(defaultBranch).get(0);
+    BranchPush first = branches.first(defaultBranch);
+    if (!git.tip().isEmpty() && first != null) {
       if (git.commits().get(git.tip()).pushedAt().isBefore(first.at())) {
         guess(first.before().isEmpty() ? first.after() : first.before(), git.tip(), Basis.ORDER);
       }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,8 +83,8 @@ public final class PullRequests {
   }
 
   /** Returns the pull requests that were merged into a branch. */
-  public List<PullRequestHistory> mergedInto(String branch) {
-    return mergedByBase.get(branch);
+  public Stream<PullRequestHistory> mergedInto(String branch) {
+    return mergedByBase.stream(branch);
   }
 
   /** Returns the pull requests that have a merge commit. */
@@ -91,13 +92,13 @@ public final class PullRequests {
     return mergedByCommit.get(sha);
   }
 
-  /** Returns the number of merges into each branch. No rule may call it. */
+  /** Returns the number of merges into each branch. */
   Map<String, Integer> mergeCounts() {
     return mergedByBase.counts();
   }
 
   private PullRequestHistory historyOf(PullRequest request) {
-    List<PullRequestChange> ownStates = List.copyOf(states.get(request.number()));
+    List<PullRequestChange> ownStates = states.get(request.number());
     Commit commit = request.state().equals("closed") ? landedByBot(request) : null;
     return commit != null
         ? new PullRequestHistory(request, ownStates, commit.pushedAt(), commit.sha(), false)

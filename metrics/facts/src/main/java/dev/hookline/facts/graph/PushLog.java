@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The reported pushes to a repository's branches, and its commits. */
@@ -23,7 +22,7 @@ public final class PushLog {
   private final Relation<BranchPush> pushes;
   private final Index<String, BranchPush> byCommit;
   private final Index<String, BranchPush> byTip;
-  private final Supplier<List<BranchPush>> toDefaultBranch;
+  private final Index<Boolean, BranchPush> byIsOnDefaultBranch;
   private final Index<String, Commit> withParents;
   private final Relation<Commit> imported;
 
@@ -35,7 +34,7 @@ public final class PushLog {
             (push, index) -> push.commits().forEach(commit -> index.accept(commit.sha(), push)),
             BranchPush.ORDER);
     byTip = pushes.indexAll(push -> List.of(push.before(), push.after()), BranchPush.ORDER);
-    toDefaultBranch = pushes.filter(BranchPush::onDefaultBranch).sorted(BranchPush.ORDER);
+    byIsOnDefaultBranch = pushes.index(BranchPush::onDefaultBranch, BranchPush.ORDER);
     // The worker sends real parents without a push.
     Relation<Commit> candidates =
         objects.relation(Commit.class).filter(commit -> !commit.parents().isEmpty());
@@ -51,8 +50,8 @@ public final class PushLog {
    * is none. Other events can be about a distant past, such as a new label on an old pull request.
    */
   public Instant firstPushAt() {
-    List<BranchPush> all = toDefaultBranch.get();
-    return all.isEmpty() ? Instant.MAX : all.get(0).at();
+    BranchPush first = byIsOnDefaultBranch.first(true);
+    return first == null ? Instant.MAX : first.at();
   }
 
   /** Returns the reported pushes. */

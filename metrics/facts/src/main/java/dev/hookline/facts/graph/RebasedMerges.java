@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,18 +80,20 @@ final class RebasedMerges {
    */
   private List<PullRequestHistory> resolveFrom(PullRequestHistory first) {
     String base = first.latest().baseRef();
-    List<PullRequestHistory> merges = indexes.fastForwardsByBase().get(base);
-    int start = indexes.fastForwardsByBase().before(base, first).size();
-    if (start > 0 && !hasPause(merges, start)) {
+    Index<String, PullRequestHistory> merges = indexes.fastForwardsByBase();
+    Predicate<PullRequestHistory> isLate =
+        merge -> PullRequestHistory.BY_MERGE.compare(merge, first) >= 0;
+    if (merges.before(base, isLate).limit(1).anyMatch(previous -> !hasPause(previous, first))) {
       return List.of();
     }
-    int end = start + 1;
-    while (end < merges.size() && !hasPause(merges, end)) {
-      end++;
-    }
-    List<PullRequestHistory> rivals = new ArrayList<>(merges.subList(start, end));
+    List<PullRequestHistory> rivals = new ArrayList<>();
+    merges
+        .from(base, isLate)
+        .takeWhile(next -> rivals.isEmpty() || !hasPause(rivals.get(rivals.size() - 1), next))
+        .forEachOrdered(rivals::add);
     if (rivals.stream().anyMatch(this::isRebased)) {
-      readBase(base, first.end().minus(MAX_DELAY), merges.get(end - 1).end().plus(MAX_DELAY));
+      Instant end = rivals.get(rivals.size() - 1).end();
+      readBase(base, first.end().minus(MAX_DELAY), end.plus(MAX_DELAY));
       rivals.sort(PullRequestHistory.BY_NUMBER);
       rivals.replaceAll(this::matchCommits);
       rivals.replaceAll(this::guessPush);
@@ -98,9 +101,8 @@ final class RebasedMerges {
     return rivals;
   }
 
-  private static boolean hasPause(List<PullRequestHistory> merges, int next) {
-    Instant reach = merges.get(next - 1).end().plus(MAX_DELAY.multipliedBy(2));
-    return reach.isBefore(merges.get(next).end());
+  private static boolean hasPause(PullRequestHistory previous, PullRequestHistory next) {
+    return previous.end().plus(MAX_DELAY.multipliedBy(2)).isBefore(next.end());
   }
 
   private PullRequestHistory matchCommits(PullRequestHistory request) {
@@ -142,10 +144,9 @@ final class RebasedMerges {
 
   /** Indexes the commits of a branch that may be copies. */
   private void readBase(String branch, Instant from, Instant until) {
-    List<BranchPush> pushes = indexes.pushesByBranch().get(branch);
-    int start = Timeline.countBefore(pushes, BranchPush::at, from);
-    for (BranchPush push :
-        pushes.subList(start, Timeline.countUntil(pushes, BranchPush::at, until))) {
+    Stream<BranchPush> pushes =
+        indexes.pushesByBranch().from(branch, push -> !push.at().isBefore(from));
+    for (BranchPush push : pushes.takeWhile(next -> !next.at().isAfter(until)).toList()) {
       if (indexes.byMergeCommit().get(push.after()).stream()
           .anyMatch(request -> request.latest().baseRef().equals(branch))) {
         continue;
@@ -163,18 +164,15 @@ final class RebasedMerges {
   /** Returns the commits that were pushed to a merge request's branch, newest first. */
   private List<Commit> newestCommits(PullRequestHistory request) {
     Commit head = log.commit(request.latest().headSha());
-    List<BranchPush> pushes = indexes.pushesByBranch().get(request.branch());
-    int end =
-        Timeline.countUntil(pushes, BranchPush::at, head == null ? request.end() : head.pushedAt());
+    Instant end = head == null ? request.end() : head.pushedAt();
+    Stream<BranchPush> pushes =
+        indexes.pushesByBranch().before(request.branch(), push -> push.at().isAfter(end));
     // In a stack, the head may have been pushed to the upper branch first.
     List<Commit> commits = new ArrayList<>(Stream.ofNullable(head).toList());
-    for (int i = end - 1; i >= Math.max(0, end - MAX_PUSHES); i--) {
-      List<Commit> pushed = log.firstSeen(pushes.get(i));
+    for (BranchPush push : Timeline.takeThrough(pushes.limit(MAX_PUSHES), BranchPush::created)) {
+      List<Commit> pushed = log.firstSeen(push);
       Collections.reverse(pushed);
       commits.addAll(pushed);
-      if (pushes.get(i).created()) {
-        break;
-      }
     }
     return commits;
   }

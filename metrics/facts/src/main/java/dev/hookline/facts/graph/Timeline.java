@@ -1,11 +1,14 @@
 package dev.hookline.facts.graph;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Binary searches in lists that are sorted by time. */
+/** Searches in lists that are sorted by time. */
 public final class Timeline {
   private Timeline() {}
 
@@ -17,6 +20,16 @@ public final class Timeline {
   /** Returns the number of items before a time. */
   public static <T> int countBefore(List<T> items, Function<T, Instant> timeOf, Instant time) {
     return firstMatch(items, item -> !timeOf.apply(item).isBefore(time));
+  }
+
+  /** Returns a new list of the items up to the first item that meets a condition, inclusive. */
+  public static <T> List<T> takeThrough(Stream<T> items, Predicate<T> isLast) {
+    List<T> taken = new ArrayList<>();
+    Iterator<T> rest = items.iterator();
+    while ((taken.isEmpty() || !isLast.test(taken.get(taken.size() - 1))) && rest.hasNext()) {
+      taken.add(rest.next());
+    }
+    return taken;
   }
 
   /** Returns the earlier of two times. */

@@ -89,7 +89,7 @@ public final class TopicStarts {
   /** Returns whether the real parents are known, or a long-lived branch has been at the commit. */
   private boolean hasKnownAncestors(String sha) {
     for (BranchPush push : log.fromOrTo(sha)) {
-      if (history.starts().isLongLived(history.branches().to(push.branch()).get(0))) {
+      if (history.starts().isLongLived(history.branches().first(push.branch()))) {
         return true;
       }
     }

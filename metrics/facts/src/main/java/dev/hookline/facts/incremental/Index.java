@@ -1,47 +1,30 @@
 package dev.hookline.facts.incremental;
 
 import dev.hookline.facts.graph.Timeline;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.RandomAccess;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a relation by key. It is built at its first use, and records each read.
+ * The sorted values of a relation by key. It is built at its first use. Each method records all
+ * that its answer depends on, and no method returns a position or a view of the index.
  *
- * <p>A rule depends on all of a short list. Of a long list, such as the pushes to the default
- * branch, it depends only on the values that it gets, and on their having the same neighbours.
+ * <p>A rule that {@link #get gets} a list depends on the whole list. A rule that reads a stream
+ * depends only on the gaps between the values that it consumes. Use a stream if a key has many
+ * values, as the default branch has many pushes.
  */
 public final class Index<K, V> {
-  private static final int MAX_SHORT_LIST = 2;
+  private static final String ANY_KEY = "any key";
 
-  /** The values of a key that has had several values. */
-  private final class Values extends AbstractList<V> implements RandomAccess {
-    final List<V> sorted = new ArrayList<>(2);
-
-    @Override
-    public V get(int position) {
-      V value = sorted.get(position);
-      if (sorted.size() > MAX_SHORT_LIST) {
-        keys.read(System.identityHashCode(value));
-      }
-      return value;
-    }
-
-    @Override
-    public int size() {
-      return sorted.size();
-    }
-  }
-
-  /** Most keys have one value, which is stored without a list. */
-  private final Map<K, Object> byKey = new HashMap<>();
-
+  private final Map<K, List<V>> byKey = new HashMap<>();
   private final Dataflow.Keys keys;
   private final Comparator<? super V> order;
   private final Consumer<Index<K, V>> load;
@@ -53,25 +36,23 @@ public final class Index<K, V> {
     this.load = load;
   }
 
-  /**
-   * Returns the values of a key in order. A rule must not keep the list, and may use its size only
-   * to find its ends.
-   */
+  /** Returns a copy of all values of a key, in order. */
   public List<V> get(K key) {
-    ensureLoaded();
     keys.read(key);
-    return listOf(byKey.get(key));
+    return List.copyOf(valuesOf(key));
   }
 
   /** Returns the first value of a key, or null. */
   public @Nullable V first(K key) {
-    List<V> values = get(key);
+    List<V> values = valuesOf(key);
+    keys.read(gap(key, values, 0));
     return values.isEmpty() ? null : values.get(0);
   }
 
   /** Returns the last value of a key, or null. */
   public @Nullable V last(K key) {
-    List<V> values = get(key);
+    List<V> values = valuesOf(key);
+    keys.read(gap(key, values, values.size()));
     return values.isEmpty() ? null : values.get(values.size() - 1);
   }
 
@@ -80,94 +61,106 @@ public final class Index<K, V> {
     return first(key) == value;
   }
 
-  /** Returns the values of a key that come before one of them, in order. */
-  public List<V> before(K key, V value) {
-    List<V> values = get(key);
-    keys.read(System.identityHashCode(value));
-    return values instanceof Index<?, ?>.Values
-        ? values.subList(0, positionOf(value, sortedOf(values)))
-        : List.of();
+  /** Returns the values of a key in order. */
+  public Stream<V> stream(K key) {
+    return from(key, value -> true);
   }
 
-  /** Returns the number of values of each key. No lookup is recorded, so no rule may call it. */
+  /**
+   * Returns the late values of a key in order.
+   *
+   * @param isLate a condition that each value meets if the previous value meets it
+   */
+  public Stream<V> from(K key, Predicate<V> isLate) {
+    List<V> values = valuesOf(key);
+    IntPredicate hasNext = position -> readGap(key, values, position) < values.size();
+    return IntStream.iterate(Timeline.firstMatch(values, isLate), hasNext, position -> position + 1)
+        .mapToObj(values::get);
+  }
+
+  /** Returns the values that {@link #from} leaves out, the last value first. */
+  public Stream<V> before(K key, Predicate<V> isLate) {
+    List<V> values = valuesOf(key);
+    IntPredicate hasNext = position -> readGap(key, values, position) > 0;
+    return IntStream.iterate(Timeline.firstMatch(values, isLate), hasNext, position -> position - 1)
+        .mapToObj(position -> values.get(position - 1));
+  }
+
+  /** Returns the number of values of each key. The rule then depends on the whole index. */
   public Map<K, Integer> counts() {
     ensureLoaded();
+    keys.read(ANY_KEY);
     Map<K, Integer> counts = new HashMap<>();
-    byKey.forEach((key, values) -> counts.put(key, listOf(values).size()));
+    byKey.forEach((key, values) -> counts.put(key, values.size()));
     return counts;
   }
 
   void add(K key, V value) {
-    Object known = byKey.putIfAbsent(key, value);
-    if (known == null) {
-      noteChange(key, List.of(), 0);
-      return;
+    List<V> values = byKey.getOrDefault(key, List.of());
+    int position = isLoaded ? positionOf(value, values) : values.size();
+    noteChange(key, values, position);
+    if (values.isEmpty()) {
+      // Most keys have one value, and an immutable list needs less memory.
+      byKey.put(key, List.of(value));
+    } else {
+      mutableValuesOf(key).add(position, value);
     }
-    if (!(known instanceof Index<?, ?>.Values)) {
-      Values values = new Values();
-      values.sorted.addAll(listOf(known));
-      byKey.put(key, values);
-      known = values;
-    }
-    List<V> sorted = sortedOf(known);
-    int position = isLoaded ? positionOf(value, sorted) : sorted.size();
-    noteChange(key, sorted, position);
-    sorted.add(position, value);
   }
 
   void remove(K key, V value) {
-    Object known = byKey.get(key);
-    List<V> sorted =
-        known instanceof Index<?, ?>.Values ? sortedOf(known) : new ArrayList<>(listOf(known));
-    int position = positionOf(value, sorted);
-    while (sorted.get(position) != value) {
+    List<V> values = mutableValuesOf(key);
+    int position = positionOf(value, values);
+    while (values.get(position) != value) {
       position++;
     }
-    noteChange(key, sorted, position);
-    sorted.remove(position);
-    if (sorted.isEmpty()) {
+    noteChange(key, values, position);
+    noteChange(key, values, position + 1);
+    values.remove(position);
+    if (values.isEmpty()) {
       byKey.remove(key);
     }
+  }
+
+  private List<V> valuesOf(K key) {
+    ensureLoaded();
+    return byKey.getOrDefault(key, List.of());
+  }
+
+  private List<V> mutableValuesOf(K key) {
+    return byKey.compute(
+        key, (unused, values) -> values instanceof ArrayList ? values : new ArrayList<>(values));
   }
 
   private void ensureLoaded() {
     if (!isLoaded) {
       load.accept(this);
-      for (Object values : byKey.values()) {
-        if (values instanceof Index<?, ?>.Values) {
-          sortedOf(values).sort(order);
-        }
-      }
+      byKey.values().stream().filter(list -> list.size() > 1).forEach(list -> list.sort(order));
       isLoaded = true;
     }
   }
 
-  /** Notes that a list is about to change at a position. */
-  private void noteChange(K key, List<V> sorted, int position) {
-    if (isLoaded && sorted.size() <= MAX_SHORT_LIST) {
+  /** Notes that a list is about to change in the gap before a position. */
+  private void noteChange(K key, List<V> values, int position) {
+    if (isLoaded) {
+      keys.change(ANY_KEY);
       keys.change(key);
-    } else if (isLoaded) {
-      sorted
-          .subList(Math.max(0, position - 1), Math.min(sorted.size(), position + 2))
-          .forEach(neighbour -> keys.change(System.identityHashCode(neighbour)));
+      keys.change(gap(key, values, position));
     }
+  }
+
+  private int readGap(K key, List<V> values, int position) {
+    keys.read(gap(key, values, position));
+    return position;
+  }
+
+  /** Names the gap before a position after the previous value, so it survives other changes. */
+  private int gap(K key, List<V> values, int position) {
+    int previous = position == 0 ? 1 : System.identityHashCode(values.get(position - 1));
+    return key.hashCode() + previous * 0x27D4EB2F;
   }
 
   /** Returns the number of values that sort before a value. */
-  private int positionOf(V value, List<V> sorted) {
-    return Timeline.firstMatch(sorted, other -> order.compare(other, value) >= 0);
-  }
-
-  @SuppressWarnings("unchecked")
-  private List<V> listOf(@Nullable Object stored) {
-    if (stored instanceof Index<?, ?>.Values) {
-      return (Values) stored;
-    }
-    return stored == null ? List.of() : List.of((V) stored);
-  }
-
-  @SuppressWarnings("unchecked")
-  private List<V> sortedOf(Object values) {
-    return ((Values) values).sorted;
+  private int positionOf(V value, List<V> values) {
+    return Timeline.firstMatch(values, other -> order.compare(other, value) >= 0);
   }
 }
