@@ -57,15 +57,20 @@ final class DeploymentRows {
     final Runnable publisher =
         known.relation(repository.flow()).publish(DeploymentRows.this::of, sink::add);
     final List<Judged> next = new ArrayList<>();
+
+    void publish() {
+      known.replaceAll(next);
+      next.clear();
+      publisher.run();
+    }
   }
 
   private final String org;
   private final Names names;
   private final RepositoryObjects repository;
   private final FactSink sink;
-
-  /** The successes sort last, so a deployment that succeeds finds its row free. */
-  private final Map<String, Series> allSeries = new TreeMap<>();
+  private final Map<String, Series> successesByService = new TreeMap<>();
+  private final Map<String, Series> othersByService = new TreeMap<>();
 
   DeploymentRows(String org, Names names, RepositoryObjects repository, FactSink sink) {
     this.org = org;
@@ -76,18 +81,16 @@ final class DeploymentRows {
 
   /** Publishes the deployments that were added since the last call, and retracts all others. */
   void publish() {
-    for (Series series : allSeries.values()) {
-      series.known.replaceAll(series.next);
-      series.next.clear();
-      series.publisher.run();
-    }
+    // A deployment that has just succeeded must retract its old row first, to reuse the row's id.
+    othersByService.values().forEach(Series::publish);
+    successesByService.values().forEach(Series::publish);
   }
 
   /** Adds the deployments of a service. */
   void add(Rollouts rollouts, Outcomes outcomes, Corrections corrections) {
     Service service = rollouts.service();
-    List<Judged> others = seriesOf("others of " + service.name());
-    List<Judged> successes = seriesOf("successes of " + service.name());
+    List<Judged> others = nextOf(service, othersByService);
+    List<Judged> successes = nextOf(service, successesByService);
     for (Rollouts.Success success : rollouts.successes()) {
       Rollout rollout = success.rollout();
       successes.add(
@@ -118,8 +121,8 @@ final class DeploymentRows {
     }
   }
 
-  private List<Judged> seriesOf(String name) {
-    return allSeries.computeIfAbsent(name, unused -> new Series()).next;
+  private List<Judged> nextOf(Service service, Map<String, Series> byService) {
+    return byService.computeIfAbsent(service.name(), unused -> new Series()).next;
   }
 
   private List<Fact> of(Judged judged) {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Groups the production deployments of a service into rollouts, and finds the rollbacks. */
@@ -37,6 +36,9 @@ public final class Rollouts {
   private Lookups lookups = Lookups.NONE;
   private LiveChanges liveChanges = new LiveChanges(new BitSet(), new BitSet());
 
+  /** Whether later deployments have changed how the earlier deployments are judged. */
+  private boolean mustStartAgain;
+
   private Rollouts(Service service) {
     this.service = service;
     this.commits = new DeployedCommits(service.changes().history());
@@ -50,9 +52,10 @@ public final class Rollouts {
    */
   public static Rollouts of(Service service, @Nullable Rollouts previous) {
     List<Deployment> live = service.deployments().stream().filter(Deployment::isLive).toList();
-    if (previous != null && previous.leadsTo(service, live)) {
+    if (previous != null && previous.isStillValid(service) && previous.canGrowInto(live)) {
       previous.service = service;
-      if (previous.append(live.subList(previous.successes.size(), live.size()))) {
+      previous.append(live.subList(previous.successes.size(), live.size()));
+      if (!previous.mustStartAgain) {
         return previous;
       }
     }
@@ -101,34 +104,45 @@ public final class Rollouts {
     return liveChanges;
   }
 
-  private boolean leadsTo(Service newer, List<Deployment> live) {
-    BitSet moved = service.covered();
-    moved.xor(newer.covered());
-    return service.name().equals(newer.name())
-        && !moved.intersects(linker.met)
-        && !lookups.intersects(flow().changed())
-        && live.size() >= successes.size()
-        && (live.size() == successes.size() || all.size() >= Linker.ROLLOUTS_FOR_USUAL_GAP)
-        && IntStream.range(0, successes.size())
-            .allMatch(i -> successes.get(i).deployment().equals(live.get(i)));
+  /** Returns whether nothing has changed that the known rollouts and their links rest on. */
+  private boolean isStillValid(Service newer) {
+    if (!service.name().equals(newer.name()) || lookups.intersects(flow().changed())) {
+      return false;
+    }
+    BitSet joinedOrLeftService = service.covered();
+    joinedOrLeftService.xor(newer.covered());
+    return !joinedOrLeftService.intersects(linker.met);
   }
 
-  /** Returns false if the later deployments change how the earlier ones are judged. */
-  private boolean append(List<Deployment> later) {
-    int total = successes.size() + later.size();
+  /** Returns whether these deployments are the known successes, followed by any later successes. */
+  private boolean canGrowInto(List<Deployment> live) {
+    if (live.size() < successes.size()) {
+      return false;
+    }
+    // The gaps between the first rollouts decide which changes the first rollout brought.
+    if (live.size() > successes.size() && all.size() < Linker.ROLLOUTS_FOR_USUAL_GAP) {
+      return false;
+    }
+    List<Deployment> known = successes.stream().map(Success::deployment).toList();
+    return known.equals(live.subList(0, known.size()));
+  }
+
+  /** Adds later successes, and records what they rest on. */
+  private void append(List<Deployment> later) {
     if (!later.isEmpty()) {
       lookups = lookups.plus(flow().record(() -> addAll(later)));
     }
-    return successes.size() == total;
   }
 
   private void addAll(List<Deployment> later) {
-    if (commits.append(later)) {
-      later.forEach(this::add);
-      linker.claim(this, commits);
-      liveChanges = new LiveChanges(new BitSet(), new BitSet());
-      commits.visitLive(collectInto(liveChanges.certain()), collectInto(liveChanges.all()));
+    if (!commits.append(later)) {
+      mustStartAgain = true;
+      return;
     }
+    later.forEach(this::add);
+    linker.claim(this, commits);
+    liveChanges = new LiveChanges(new BitSet(), new BitSet());
+    commits.visitLive(collectInto(liveChanges.certain()), collectInto(liveChanges.all()));
   }
 
   private void add(Deployment deployment) {

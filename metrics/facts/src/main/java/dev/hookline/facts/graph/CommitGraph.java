@@ -198,33 +198,47 @@ public final class CommitGraph {
     }
   }
 
-  /** Ranks the commits. Bridges each gap by a guess, unless that would close a cycle. */
+  /** Ends an update of the edges: ranks the commits, and decides again which gaps are bridged. */
   private void complete() {
     if (changed.isEmpty()) {
       return;
     }
-    Set<Edge> previous = bridges;
-    previous.forEach(gap -> link(gap, false));
-    // Ranks that hold with all bridges also hold with some of them.
-    gaps.get().forEach(gap -> link(gap, true));
+    List<Edge> allGaps = gaps.get();
+    Set<Edge> previousBridges = bridges;
+    previousBridges.forEach(gap -> link(gap, false));
+    rankAsIfBridged(allGaps);
+    bridge(allGaps);
+    allGaps.stream()
+        .filter(gap -> bridges.contains(gap) != previousBridges.contains(gap))
+        .forEach(gap -> changed.set(indexOf(gap.sha())));
+    invalidate(changed);
+  }
+
+  /** Ranks that hold with all bridges also hold with some of them. */
+  private void rankAsIfBridged(List<Edge> allGaps) {
+    allGaps.forEach(gap -> link(gap, true));
     ranks = new Ranks(edges, hashes.size());
-    gaps.get().forEach(gap -> link(gap, false));
+    allGaps.forEach(gap -> link(gap, false));
+  }
+
+  /** Bridges each gap by a guess, oldest first, unless that may close a cycle. */
+  private void bridge(List<Edge> allGaps) {
     bridges = new HashSet<>();
     lastSearch = new long[hashes.size()];
     visits = 0;
-    for (Edge gap : gaps.get()) {
-      int later = indexOf(gap.sha());
-      boolean isInCycle = ranks.of(later) == ranks.of(indexOf(gap.contained()));
-      boolean isBridged =
-          !isInCycle || (visits < MAX_GAP_VISITS && !contains(gap.contained(), gap.sha()));
-      if (isBridged && bridges.add(gap)) {
+    for (Edge gap : allGaps) {
+      if (!mayCloseCycle(gap) && bridges.add(gap)) {
         link(gap, true);
       }
-      if (bridges.contains(gap) != previous.contains(gap)) {
-        changed.set(later);
-      }
     }
-    invalidate(changed);
+  }
+
+  private boolean mayCloseCycle(Edge gap) {
+    // The commits of a cycle have the same rank.
+    if (ranks.of(indexOf(gap.sha())) != ranks.of(indexOf(gap.contained()))) {
+      return false;
+    }
+    return visits >= MAX_GAP_VISITS || contains(gap.contained(), gap.sha());
   }
 
   private void link(Edge edge, boolean isAdded) {
