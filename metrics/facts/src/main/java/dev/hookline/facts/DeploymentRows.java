@@ -53,9 +53,8 @@ final class DeploymentRows {
 
   /** The successes, or the other deployments, of a service. They mostly change at their end. */
   private final class Series {
-    final Input<Judged> known = new Input<>();
-    final Runnable publisher =
-        known.relation(repository.flow()).publish(DeploymentRows.this::of, sink::add);
+    final Input<Judged> known = new Input<>(repository.flow());
+    final Runnable publisher = known.relation().publish(DeploymentRows.this::of, sink::add);
     final List<Judged> next = new ArrayList<>();
 
     void publish() {

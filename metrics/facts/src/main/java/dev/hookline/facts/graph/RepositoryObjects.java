@@ -50,14 +50,14 @@ public final class RepositoryObjects {
     return new CloneObjects(fromGit);
   }
 
-  /** Returns the provider's objects of a type, in no particular order. No lookup is recorded. */
+  /** Returns the provider's objects of a type, in no particular order. */
   public <T extends ModelObject> Stream<T> all(Class<T> type) {
-    return this.<T>input(type).items().stream();
+    return this.<T>input(type).items();
   }
 
   /** Returns the provider's objects of a type, for rules that follow their changes. */
   public <T extends ModelObject> Relation<T> relation(Class<T> type) {
-    return this.<T>input(type).relation(flow);
+    return this.<T>input(type).relation();
   }
 
   /** Returns the dataflow of all that is derived from these objects. */
@@ -67,7 +67,7 @@ public final class RepositoryObjects {
 
   @SuppressWarnings("unchecked")
   private <T extends ModelObject> Input<T> input(Class<?> type) {
-    return (Input<T>) byType.computeIfAbsent(type, unused -> new Input<>());
+    return (Input<T>) byType.computeIfAbsent(type, unused -> new Input<>(flow));
   }
 
   /** Returns the provider, such as github. */

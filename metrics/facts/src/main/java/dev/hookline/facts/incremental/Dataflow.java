@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * its owner guards with {@link Keys}. It would not run again when any other state changes.
  */
 public final class Dataflow {
+  /** The key of a read that depends on all keys. */
+  static final String ANY_KEY = "any key";
 
   /** The keys of some state. Its owner reports each read and each change. */
   public final class Keys {
@@ -24,6 +27,9 @@ public final class Dataflow {
 
     /** Notes that the running rule depends on a key. */
     public void read(Object key) {
+      if (isReadForbidden) {
+        throw new IllegalStateException("a filter or a key may read only its item: use derive");
+      }
       if (reads != null) {
         reads.add(hash(key));
       }
@@ -45,6 +51,7 @@ public final class Dataflow {
   private IntStream.Builder newlyChanged = IntStream.builder();
   private Lookups changed = Lookups.NONE;
   private int keySpaces;
+  private boolean isReadForbidden;
 
   /** Returns keys that differ from all other keys. */
   public Keys newKeys() {
@@ -73,10 +80,9 @@ public final class Dataflow {
    * rules that have read the value run again only if it differs.
    */
   public <V> Supplier<V> watch(Supplier<V> compute) {
-    Input<V> value = new Input<>();
+    Input<V> value = new Input<>(this);
     addStep(() -> value.replaceAll(List.of(compute.get())));
-    Supplier<List<V>> values =
-        value.relation(this).sorted(Comparator.comparingInt(Object::hashCode));
+    Supplier<List<V>> values = value.relation().sorted(Comparator.comparingInt(Object::hashCode));
     return () -> values.get().get(0);
   }
 
@@ -101,6 +107,16 @@ public final class Dataflow {
     changed = changed.plus(Lookups.of(newlyChanged.build()));
     newlyChanged = IntStream.builder();
     return changed;
+  }
+
+  /** Runs code that never runs again for its item, and so must read nothing else. */
+  boolean withoutReads(BooleanSupplier code) {
+    isReadForbidden = true;
+    try {
+      return code.getAsBoolean();
+    } finally {
+      isReadForbidden = false;
+    }
   }
 
   /** Runs a rule, and returns all that it has read. The rule must not call this method. */

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * values, as the default branch has many pushes.
  */
 public final class Index<K, V> {
-  private static final String ANY_KEY = "any key";
-
   private final Map<K, List<V>> byKey = new HashMap<>();
   private final Dataflow.Keys keys;
   private final Comparator<? super V> order;
@@ -89,7 +87,7 @@ public final class Index<K, V> {
   /** Returns the number of values of each key. The rule then depends on the whole index. */
   public Map<K, Integer> counts() {
     ensureLoaded();
-    keys.read(ANY_KEY);
+    keys.read(Dataflow.ANY_KEY);
     Map<K, Integer> counts = new HashMap<>();
     byKey.forEach((key, values) -> counts.put(key, values.size()));
     return counts;
@@ -142,7 +140,7 @@ public final class Index<K, V> {
   /** Notes that a list is about to change in the gap before a position. */
   private void noteChange(K key, List<V> values, int position) {
     if (isLoaded) {
-      keys.change(ANY_KEY);
+      keys.change(Dataflow.ANY_KEY);
       keys.change(key);
       keys.change(gap(key, values, position));
     }

@@ -2,19 +2,30 @@ package dev.hookline.facts.incremental;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The items of a relation that its owner changes between two updates. */
 public final class Input<T> {
   private final Observers<T> observers = new Observers<>();
+  private final Dataflow flow;
+  private final Dataflow.Keys keys;
   private List<T> items = new ArrayList<>();
 
-  /** Returns the current items. No lookup is recorded, so a rule must not call it. */
-  public List<T> items() {
-    return items;
+  /** Creates an input of a dataflow, without items. */
+  public Input(Dataflow flow) {
+    this.flow = flow;
+    this.keys = flow.newKeys();
+    observers.add((item, isAdded) -> keys.change(Dataflow.ANY_KEY), Stream.empty());
   }
 
-  /** Returns the items as a relation of a dataflow. */
-  public Relation<T> relation(Dataflow flow) {
+  /** Returns the current items. A rule that calls it depends on all of them. */
+  public Stream<T> items() {
+    keys.read(Dataflow.ANY_KEY);
+    return items.stream();
+  }
+
+  /** Returns the items as a relation. */
+  public Relation<T> relation() {
     return new Relation<>(flow, observer -> observers.add(observer, items.stream()));
   }
 

@@ -40,8 +40,9 @@ public final class NameIndex<V> {
     return Objects.requireNonNullElse(get(name), fallback);
   }
 
-  /** Returns all entries, and notes no lookup. The computation of a scope must not call it. */
+  /** Returns all entries. A rule that calls it depends on every name. */
   public Map<String, V> all() {
+    Lookups.noteName(hash(Dataflow.ANY_KEY));
     return Collections.unmodifiableMap(values);
   }
 
@@ -67,11 +68,13 @@ public final class NameIndex<V> {
     for (String name : values.keySet()) {
       if (!Objects.equals(answer(name), earlier.answer(name))) {
         hashes.accept(hash(name));
+        hashes.accept(hash(Dataflow.ANY_KEY));
       }
     }
     for (String name : earlier.values.keySet()) {
       if (!values.containsKey(name)) {
         hashes.accept(hash(name));
+        hashes.accept(hash(Dataflow.ANY_KEY));
       }
     }
   }

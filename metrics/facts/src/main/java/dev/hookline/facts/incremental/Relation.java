@@ -42,14 +42,14 @@ public final class Relation<T> {
     subscribe.accept(observer);
   }
 
-  /** Returns the items that meet a condition. The condition may read nothing but the item. */
+  /** Returns the items that meet a condition. The condition must read only the item. */
   public Relation<T> filter(Predicate<T> condition) {
     return new Relation<>(
         flow,
         observer ->
             observe(
                 (item, isAdded) -> {
-                  if (condition.test(item)) {
+                  if (flow.withoutReads(() -> condition.test(item))) {
                     observer.accept(item, isAdded);
                   }
                 }));
@@ -121,7 +121,12 @@ public final class Relation<T> {
         order,
         index ->
             observe(
-                (item, isAdded) -> entriesOf.accept(item, isAdded ? index::add : index::remove)));
+                (item, isAdded) ->
+                    flow.withoutReads(
+                        () -> {
+                          entriesOf.accept(item, isAdded ? index::add : index::remove);
+                          return true;
+                        })));
   }
 
   /** Returns all items in an order. */

@@ -1,11 +1,11 @@
 package dev.hookline.facts.incremental;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,9 +16,9 @@ class IndexTest {
   private record Merge(String branch, int at) {}
 
   private final Dataflow flow = new Dataflow();
-  private final Input<Merge> input = new Input<>();
+  private final Input<Merge> input = new Input<>(flow);
   private final Index<String, Merge> merges =
-      input.relation(flow).index(Merge::branch, Comparator.comparingInt(Merge::at));
+      input.relation().index(Merge::branch, Comparator.comparingInt(Merge::at));
 
   @Test
   void aRuleThatCountsTheValuesOfAKeyIsRight() {
@@ -45,7 +45,8 @@ class IndexTest {
             index -> index.from("main", merge -> merge.at() > 10).limit(2).toList(),
             index -> index.before("main", merge -> merge.at() > 10).count(),
             index -> index.before("main", merge -> merge.at() > 10).skip(2).findFirst(),
-            index -> Map.copyOf(index.counts()).get("main"));
+            index -> index.counts().get("main"),
+            index -> input.items().count());
     List<Supplier<String>> results = reads.stream().map(this::rule).toList();
     List<Merge> present = new ArrayList<>();
     Random random = new Random(1);
@@ -77,6 +78,30 @@ class IndexTest {
     update();
 
     assertThat(runs).containsExactly(new Merge("main", 50));
+  }
+
+  @Test
+  void aFilterOrAKeyThatReadsAnIndexIsRefused() {
+    input.add(new Merge("main", 1));
+    Relation<Merge> busy = input.relation().filter(merge -> merges.get("main").size() >= 5);
+    Index<Integer, Merge> byCount =
+        input
+            .relation()
+            .index(merge -> merges.get("main").size(), Comparator.comparingInt(Merge::at));
+
+    assertThatIllegalStateException().isThrownBy(() -> busy.derive(merge -> List.of(merge)));
+    assertThatIllegalStateException().isThrownBy(() -> byCount.get(1));
+  }
+
+  @Test
+  void aRuleThatReadsAllNamesDependsOnANewName() {
+    NameIndex<String> earlier = new NameIndex<>("people");
+    NameIndex<String> later = new NameIndex<>("people");
+    later.put("ada", "Ada");
+
+    Lookups read = Lookups.ofNames(() -> assertThat(earlier.all()).isEmpty());
+
+    assertThat(read.intersects(Lookups.changedBetween(List.of(earlier), List.of(later)))).isTrue();
   }
 
   private Supplier<String> rule(Function<Index<String, Merge>, Object> read) {
