@@ -22,7 +22,7 @@ record AcceptedEventsWait(WorkerConfig config, Optional<OutboxDatabase> outbox) 
       throw HooklineException.error(
           "accepted events still wait for Kafka; see 'hookline outbox list --to webhook-events'");
     }
-    try (WebhookLog log = new WebhookLog(config.kafka())) {
+    try (WebhookLog log = WebhookLog.failingFast(config.kafka())) {
       JobProgress job = JobProgress.of(log, new FlinkClient(config.flink()));
       CatchUp catchUp = new CatchUp(job, log.now(), Sleeper.SYSTEM);
       if (!catchUp.await(CATCH_UP_TIMEOUT)) {

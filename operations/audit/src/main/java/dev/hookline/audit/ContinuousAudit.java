@@ -84,7 +84,7 @@ public final class ContinuousAudit implements AutoCloseable {
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
     this.missingRows = new MissingRows(this.connections.clickHouse());
-    this.log = new WebhookLog(connections.kafka());
+    this.log = WebhookLog.failingFast(connections.kafka());
   }
 
   /**

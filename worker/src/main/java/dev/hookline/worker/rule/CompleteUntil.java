@@ -113,7 +113,7 @@ final class CompleteUntil implements AutoCloseable {
     waitingFor = "events in the outbox to reach Kafka";
     if (marker.catchUp == null && !outbox.hasEvents()) {
       try {
-        log = log == null ? new WebhookLog(config.kafka()) : log;
+        log = log == null ? WebhookLog.failingFast(config.kafka()) : log;
         JobProgress job = JobProgress.of(log, new FlinkClient(config.flink()));
         marker.catchUp = new CatchUp(job, log.now(), Sleeper.SYSTEM);
       } catch (HooklineException | KafkaException e) {

@@ -18,7 +18,11 @@ public record KafkaConfig(
     KafkaAccess clientProperties,
     @Setting(WebhookLog.JOB_GROUP) String jobGroupId) {
 
-  private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
+  /** The timeout of one request to a broker. */
+  static final int REQUEST_TIMEOUT_MILLIS = 10_000;
+
+  /** The timeout of one call, with its retries. */
+  static final int CALL_TIMEOUT_MILLIS = 60_000;
 
   /** Creates a configuration with the job's default consumer group. */
   public KafkaConfig(String bootstrapServers, KafkaAccess clientProperties) {
@@ -32,11 +36,11 @@ public record KafkaConfig(
     return settings;
   }
 
-  /** Returns {@link #access} with a timeout of 10 s for each request. */
+  /** Returns {@link #access} with timeouts: 10 s for a request, and a minute with its retries. */
   public Map<String, Object> clientSettings() {
     Map<String, Object> settings = access();
     settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);
-    settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);
+    settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, CALL_TIMEOUT_MILLIS);
     return settings;
   }
 }

@@ -63,11 +63,21 @@ public final class WebhookLog implements AutoCloseable {
   private final Map<String, Object> adminSettings;
   private @Nullable Admin admin;
 
-  /** Opens a consumer. */
+  /** Opens a consumer that retries each request for a minute. */
   public WebhookLog(KafkaConfig kafka) {
+    this(kafka, KafkaConfig.CALL_TIMEOUT_MILLIS);
+  }
+
+  /** Opens a consumer that gives up after 10 s, for a probe or a task that runs again anyway. */
+  public static WebhookLog failingFast(KafkaConfig kafka) {
+    return new WebhookLog(kafka, KafkaConfig.REQUEST_TIMEOUT_MILLIS);
+  }
+
+  private WebhookLog(KafkaConfig kafka, int callTimeoutMillis) {
     this.servers = kafka.bootstrapServers();
     this.adminSettings = kafka.clientSettings();
-    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    adminSettings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, callTimeoutMillis);
+    Map<String, Object> settings = new HashMap<>(adminSettings);
     // Only for the job's offsets: the consumer assigns its own partitions, and joins no group.
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.jobGroupId());
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);

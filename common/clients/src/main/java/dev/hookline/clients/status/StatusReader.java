@@ -89,7 +89,7 @@ public record StatusReader(
     }
     // The gateway's view of Kafka takes precedence.
     status.components().putIfAbsent(Component.KAFKA, health);
-    try (WebhookLog log = new WebhookLog(config)) {
+    try (WebhookLog log = WebhookLog.failingFast(config)) {
       WebhookLog.Lag lag = log.lag();
       status.set(Figure.LAG_RECORDS, lag.records());
       status.set(Figure.LAG_SECONDS, lag.age());

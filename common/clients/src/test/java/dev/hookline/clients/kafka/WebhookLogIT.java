@@ -7,12 +7,20 @@ import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Topics;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -208,6 +216,36 @@ class WebhookLogIT {
     assertLag(1, longAgo.plusSeconds(200));
     commit(3);
     assertNoLag();
+  }
+
+  @Test
+  @Order(7)
+  void aRequestThatTimesOutIsRetried() throws Exception {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try (ServerSocket relay = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+        WebhookLog log =
+            new WebhookLog(
+                new KafkaConfig("127.0.0.1:" + relay.getLocalPort(), KafkaAccess.NONE))) {
+      var unused = threads.submit(() -> relayTheSecondConnection(relay, threads));
+
+      assertThat(log.committed()).containsEntry(0, 3L);
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  private long relayTheSecondConnection(ServerSocket relay, ExecutorService threads)
+      throws IOException {
+    try (Socket unanswered = relay.accept()) {
+      unanswered.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
+    URI address = URI.create("kafka://" + kafka);
+    try (Socket client = relay.accept();
+        Socket broker = new Socket(address.getHost(), address.getPort())) {
+      var unused =
+          threads.submit(() -> broker.getInputStream().transferTo(client.getOutputStream()));
+      return client.getInputStream().transferTo(broker.getOutputStream());
+    }
   }
 
   private void assertLag(long records, Instant oldest) {
