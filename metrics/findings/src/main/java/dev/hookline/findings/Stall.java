@@ -19,7 +19,10 @@ import java.util.stream.IntStream;
 record Stall(Subject service, long[] deployments, long waiting, long oldestMerge, long knownUntil) {
 
   private static final int MIN_GAPS = 5;
-  private static final int MIN_RATIO = 3;
+  private static final int MIN_RATIO_TO_MEDIAN = 3;
+
+  /** A gap that is only a little longer than the longest earlier gap usually ends within days. */
+  private static final double MIN_RATIO_TO_LONGEST = 1.5;
 
   /** A burst of deployments, such as around a launch, is not a habit. */
   private static final long MIN_HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
@@ -28,8 +31,9 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
   private static final long MIN_GAP_SECONDS = Duration.ofDays(4).toSeconds();
 
   /**
-   * Returns a finding if the running gap is the longest, and over three times the median. A change
-   * must have waited for longer than the median: a quiet service is not stalled by its next merge.
+   * Returns a finding if the running gap is far longer than the longest and the median gap. A
+   * change must have waited for longer than the median: a quiet service is not stalled by its next
+   * merge.
    */
   Optional<Finding> finding(Weeks weeks) {
     if (deployments.length <= MIN_GAPS
@@ -44,8 +48,8 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
     double longest = Arrays.stream(gaps).max().orElseThrow();
     Instant last = Instant.ofEpochSecond(deployments[deployments.length - 1]);
     double gap = (double) (knownUntil - last.getEpochSecond());
-    double limit = Math.max((double) MIN_GAP_SECONDS, Math.max(longest, MIN_RATIO * usual));
-    if (gap <= limit || knownUntil - oldestMerge <= usual) {
+    double limit = Math.max(MIN_RATIO_TO_LONGEST * longest, MIN_RATIO_TO_MEDIAN * usual);
+    if (gap <= Math.max((double) MIN_GAP_SECONDS, limit) || knownUntil - oldestMerge <= usual) {
       return Optional.empty();
     }
     String text =

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  *
  * @param measured the series of series.sql. Here a count still has an item for each change or
  *     deployment
- * @param silentWeeks the weeks in which the organisation has no event about code or deployments
+ * @param silentWeeks the weeks in which the organisation has no event about code or deployments,
+ *     and that no clone covers
  */
 record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Integer> silentWeeks) {
 

@@ -1,4 +1,5 @@
 -- The weeks without any event about code or deployments, as between an import and the first webhook.
+-- One event of a clone holds many commits. A clone knows each week from its first commit to its last commit or release.
 SELECT number AS week FROM numbers({weeks:UInt8})
 WHERE week NOT IN
 (
@@ -6,4 +7,18 @@ WHERE week NOT IN
     FROM events_by_hour
     WHERE org = {org:String} AND source NOT IN ('jira', 'pagerduty', 'alertmanager') AND NOT startsWith(source, 'custom-')
         AND hour BETWEEN {from:DateTime64(3, 'UTC')} AND {now:DateTime64(3, 'UTC')}
+)
+AND week NOT IN
+(
+    WITH intDiv(toDate(greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String}) - toDate({from:DateTime64(3, 'UTC')}, {tz:String}), 7) AS week_of_row
+    SELECT arrayJoin(range(min(week_of_row), max(week_of_row) + 1))
+    FROM
+    (
+        SELECT repo_id, merged_at AS at FROM v_changes WHERE org = {org:String} AND source = 'git'
+        UNION ALL
+        SELECT repo_id, assumeNotNull(succeeded_at) FROM v_deployments WHERE org = {org:String} AND source = 'git' AND counted
+    )
+    WHERE at <= {now:DateTime64(3, 'UTC')}
+    GROUP BY repo_id
+    HAVING max(at) >= {from:DateTime64(3, 'UTC')}
 )

@@ -34,6 +34,12 @@ class StallTest {
   }
 
   @Test
+  void aStallNeedsOneAndAHalfTimesTheLongestGap() {
+    assertThat(stall(15, 38, 26, 24, 22, 20, 18)).as("18 days after a gap of 12").isEmpty();
+    assertThat(stall(15, 39, 27, 25, 23, 21, 19)).as("19 days after a gap of 12").isPresent();
+  }
+
+  @Test
   void anOldStallHasItsYear() {
     assertThat(stall(15, 415, 412, 409, 406, 403, 400).orElseThrow().sentences().text())
         .startsWith("Since 18 November 2025, ");

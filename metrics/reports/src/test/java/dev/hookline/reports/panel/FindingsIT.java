@@ -119,6 +119,42 @@ class FindingsIT {
     assertThat(shiftsOfDailyDeployments("silent", "day NOT BETWEEN 21 AND 97")).isEmpty();
   }
 
+  @Test
+  void aCloneKnowsEachWeekFromItsFirstCommitToItsLast() {
+    assertThat(shiftsOfClone("one-a-week", "week > 10 OR day = 0"))
+        .containsExactly(
+            "Since the week of 12 October, acme/slower has 1 instead of 5 deployments a week.");
+    assertThat(shiftsOfClone("quiet-weeks", "week > 10 OR week = 1"))
+        .containsExactly(
+            "Since the week of 12 October, acme/slower has 0 instead of 5 deployments a week.");
+    assertThat(shiftsOfClone("stale-clone", "week > 10")).isEmpty();
+    assertThat(shiftsOfClone("old-clone", "week > 30")).isEmpty();
+  }
+
+  /** A clone has a commit and a release on each working day that meets a condition. */
+  private static List<String> shiftsOfClone(String org, String condition) {
+    run(
+        """
+        INSERT INTO fact_deployments (org, row_id, source, service, succeeded_at, counted)
+        WITH intDiv(number, 5) + 1 AS week, number % 5 AS day
+        SELECT {org:String}, number, 'git', 'acme/slower',
+            toDateTime('2026-12-21 12:00:00', 'UTC') - (7 * week - day) * 86400, true
+        FROM numbers(200) WHERE\s"""
+            + condition,
+        org);
+    run(
+        """
+        INSERT INTO fact_changes (org, row_id, source, merged_at)
+        SELECT org, row_id, source, succeeded_at - 3600 FROM fact_deployments WHERE org = {org:String}""",
+        org);
+    run(
+        """
+        INSERT INTO events_by_hour (org, source, hour)
+        SELECT {org:String}, 'git', min(merged_at) FROM v_changes WHERE org = {org:String}""",
+        org);
+    return findings(org, MONDAY, "text");
+  }
+
   /** Two services of one team deploy on each day that meets a condition. Day 0 is yesterday. */
   private static List<String> shiftsOfDailyDeployments(String org, String condition) {
     run(
