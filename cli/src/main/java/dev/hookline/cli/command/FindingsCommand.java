@@ -55,8 +55,7 @@ public final class FindingsCommand extends InstallationCommand {
       new FindingStore(installation.requireWriter()).update(org, facts.now());
     }
     ObjectNode result = FindingsAnswer.read(analyst, org, service, team);
-    result.get("findings").forEach(finding -> print(terminal, finding));
-    terminal.print(summary(result));
+    print(terminal, org, result);
     terminal.result(result);
     return ExitCode.OK;
   }
@@ -73,18 +72,24 @@ public final class FindingsCommand extends InstallationCommand {
     }
   }
 
-  private void print(Terminal terminal, JsonNode finding) {
+  /** Prints the findings of a {@link FindingsAnswer}, and how many series were tested. */
+  public static void print(Terminal terminal, String org, JsonNode answer) {
+    answer.get("findings").forEach(finding -> printFinding(terminal, org, finding));
+    terminal.print(summary(answer));
+  }
+
+  private static void printFinding(Terminal terminal, String org, JsonNode finding) {
     String detail = finding.get("detail").asText();
     terminal.printLine(finding.get("text").asText());
     if (!detail.isEmpty()) {
       terminal.print("  " + ControlCharacters.toOneLine(detail));
     }
-    terminal.print("  Rows: " + ControlCharacters.toOneLine(rowsCommand(finding)));
+    terminal.print("  Rows: " + ControlCharacters.toOneLine(rowsCommand(org, finding)));
     terminal.print("");
   }
 
   /** Returns the command that lists the rows behind a finding. */
-  private String rowsCommand(JsonNode finding) {
+  private static String rowsCommand(String org, JsonNode finding) {
     String from = " --from " + finding.get("since").asText().substring(0, "2026-01-01".length());
     String command =
         switch (finding.get("kind").asText()) {

@@ -64,7 +64,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
 
   /** Waits for the facts, and reads the current week and the three previous weeks. */
   static DeliveryFigures read(Installation installation, String org) {
-    awaitFacts(installation);
+    awaitFacts(installation, org);
     Instant now = Instant.now();
     Instant from =
         LocalDate.ofInstant(now, UTC)
@@ -82,8 +82,11 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
             .at("/data/0"));
   }
 
-  /** Waits until the facts include all objects that are stored now, and updates the findings. */
-  static void awaitFacts(Installation installation) {
+  /**
+   * Waits until the facts include all objects that are stored now, and updates the findings of an
+   * organisation.
+   */
+  static void awaitFacts(Installation installation, String org) {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();
     FactProgress.Reading reading =
@@ -91,9 +94,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
     if (!reading.includes(now)) {
       throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
     }
-    installation
-        .writer()
-        .ifPresent(writer -> new FindingStore(writer).update(Demo.ORG, reading.now()));
+    installation.writer().ifPresent(writer -> new FindingStore(writer).update(org, reading.now()));
   }
 
   ObjectNode toJson() {

@@ -7,12 +7,14 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.cli.command.FindingsCommand;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.RepositoryIdentity;
+import dev.hookline.reports.api.FindingsAnswer;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
@@ -30,7 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** Imports a clone, and prints its DORA metrics. */
+/** Imports a clone, and prints its DORA metrics and the findings. */
 public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
 
   /** Keeps the clone apart from the simulated company. */
@@ -64,7 +66,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     ImportCommand.awaitJob(installation, terminal);
     try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the worker to link the commits to the tags");
-      DeliveryFigures.awaitFacts(installation);
+      DeliveryFigures.awaitFacts(installation, ORG);
     }
     RepositoryIdentity repository = countedAs(installation);
     JsonNode days =
@@ -87,6 +89,9 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       terminal.print("A squash hides coding and review time.");
       terminal.print(
           "Git knows no incidents, so it shows few failures. See docs/connect/import.md#import-a-clone.");
+      terminal.print("");
+      FindingsCommand.print(
+          terminal, ORG, FindingsAnswer.read(installation.analyst(), ORG, "", ""));
     }
     terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     printNextSteps(installation, filter);
