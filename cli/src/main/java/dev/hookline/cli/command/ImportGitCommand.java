@@ -146,7 +146,7 @@ public final class ImportGitCommand extends InstallationCommand {
     terminal.print(ReleaseTagsNote.of(org, git.remote().name(), result.tagTimes()));
     if (result.lightweightTags() > 0) {
       terminal.log(
-          "warning: lightweight tags (%s) get their commit's time; 'git tag -a' records its own"
+          "warning: lightweight tags (%s) get their commit's time, so that commit has no lead time; 'git tag -a' records the time"
               .formatted(result.lightweightTags()));
     }
     return result;

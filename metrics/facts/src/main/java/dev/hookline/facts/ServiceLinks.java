@@ -192,6 +192,9 @@ final class ServiceLinks {
     if (isByBot) {
       return "bot";
     }
+    if (link != null && change.hasUnknownWaitUntil(link.at())) {
+      return "time of the tag not known";
+    }
     if (link != null) {
       return link.isOld() ? "before the first deployment" : null;
     }

@@ -57,6 +57,46 @@ class GitStoriesTest {
   }
 
   @Test
+  void aMonorepoCountsItsMainPackageAndAnAbandonedCommitDoesNotWait() {
+    git = new ImportedClone(90, "acme/shop");
+    git.commit("a", "Start");
+    git.tag("@acme/plugin-old@0.1.0", "a");
+    git.tag("@acme/plugin@1.0.0", "a");
+    git.tag("@acme/shop@1.0.0", "a");
+    git.onDefaultBranch(false);
+    git.commit("x", "Abandoned experiment", "a");
+    git.tag("@acme/shop@2.0.0-next.1", "x");
+    git.commit("f", "Fix of the old version", "a");
+    git.tag("@acme/shop@1.0.1", "f");
+    git.onDefaultBranch(true);
+    git.commit("b", "More", "a");
+    git.tag("@acme/shop@1.1.0", "b");
+    git.commit("c", "Waiting", "b");
+    git.tip("c");
+
+    assertThat(deployments(""))
+        .containsExactly("@acme/shop@1.0.0", "@acme/shop@1.0.1", "@acme/shop@1.1.0");
+    assertThat(rows("").all(ChangeFact.class))
+        .filteredOn(row -> !row.liveness().pendingServices().isEmpty())
+        .extracting(ChangeFact::title)
+        .containsExactly("Waiting");
+  }
+
+  @Test
+  void theCommitOfALightweightTagIsDeployedButHasNoLeadTime() {
+    git.commit("a", "Earlier");
+    git.commit("b", "Tagged", "a");
+    git.lightweightTag("v1.0.0", "b");
+
+    assertThat(rows("").all(ChangeFact.class))
+        .extracting("title", "deployment.deploymentId", "leadTime.leadSeconds", "whyNot")
+        .containsExactly(
+            tuple("Earlier", "v1.0.0", 4200L, null),
+            tuple("Tagged", "v1.0.0", null, "time of the tag not known"));
+    assertThat(deployments("")).containsExactly("v1.0.0");
+  }
+
+  @Test
   void aShortVersionBesideTheFullOneIsNoDeployment() {
     git.commit("a", "Start");
     git.tag("v1.2", "a");

@@ -45,12 +45,15 @@ final class ImportedClone {
 
   /** Cherry-picks a commit without a trailer. */
   void copy(String name, String originalName, String parent) {
-    Commit original =
-        TestObjects.only(Commit.class, objects).stream()
-            .filter(commit -> commit.sha().equals(sha(originalName)))
-            .findFirst()
-            .orElseThrow();
+    Commit original = find(originalName);
     add(name, original.subject(), original.authoredAt(), parent);
+  }
+
+  private Commit find(String name) {
+    return TestObjects.only(Commit.class, objects).stream()
+        .filter(commit -> commit.sha().equals(sha(name)))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void add(String name, String message, Instant authoredAt, String... parents) {
@@ -75,6 +78,10 @@ final class ImportedClone {
 
   void tag(String name, String commit) {
     objects.add(new Tag(next(), id, name, sha(commit), now));
+  }
+
+  void lightweightTag(String name, String commit) {
+    objects.add(new Tag(next(), id, name, sha(commit), find(commit).pushedAt()));
   }
 
   /** Ends an import, with the default branch at this commit. */

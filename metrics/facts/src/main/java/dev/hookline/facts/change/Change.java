@@ -57,6 +57,14 @@ public record Change(
     return request == null && commits.get(0).origin().source().equals(CloneObjects.SOURCE);
   }
 
+  /**
+   * Returns whether a deployment only repeats the committer date of this commit of a clone, as a
+   * lightweight tag on it does. Nothing is then known about how long the commit waited.
+   */
+  public boolean hasUnknownWaitUntil(Instant deployedAt) {
+    return isFromClone() && deployedAt.equals(mergedAt());
+  }
+
   /** Returns its merge commit, or the direct commit; empty if it is unknown. */
   public String sha() {
     return request == null ? commits.get(0).sha() : request.sha();

@@ -72,7 +72,10 @@ final class Linker {
             Change change = changes.get(index);
             boolean isOld = change.mergedAt().isBefore(oldBefore);
             linked.set(index);
-            branches.add(change.base());
+            // A clone names only its default branch. Its other commits may be abandoned.
+            if (!change.base().isEmpty()) {
+              branches.add(change.base());
+            }
             links.put(
                 change,
                 new DeploymentLink(

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +33,9 @@ public final class TagFamily {
 
   /** The period is longer if it has fewer releases, so that one stray tag decides nothing. */
   private static final int MIN_RECENT_RELEASES = 3;
+
+  /** A package's scope often differs from the repository's owner, as it does in a fork. */
+  private static final Pattern NPM_SCOPE = Pattern.compile("^@[^/]+/");
 
   private final String product;
   private final List<Member> members;
@@ -53,8 +57,10 @@ public final class TagFamily {
    * first of these is the main family:
    *
    * <ol>
-   *   <li>the repository's own family, such as v1.2, or shop-1.2 in acme/shop;
-   *   <li>a family that other families are named after, such as tokio-1.2 beside tokio-util-0.7;
+   *   <li>the repository's own family, such as v1.2, or shop-1.2 and {@code @acme/shop@1.2} in
+   *       acme/shop;
+   *   <li>a family that other families are named after, such as tokio-1.2 beside tokio-util-0.7, if
+   *       they have most of the recent releases together;
    *   <li>the family with the highest number of recent releases.
    * </ol>
    *
@@ -69,7 +75,7 @@ public final class TagFamily {
     Instant lastYear = releases.get(0).at().minus(RECENT);
     Instant lastFew = releases.get(Math.min(releases.size(), MIN_RECENT_RELEASES) - 1).at();
     Instant recent = Collections.min(List.of(lastYear, lastFew));
-    Set<String> stems = stemsOf(releases);
+    Set<String> stems = stemsOf(releases, recent);
     Comparator<TagFamily> likelihood =
         Comparator.comparing((TagFamily family) -> family.countSince(recent) > 0)
             .thenComparing(family -> family.isOwnOf(repository) && family.countSince(lastYear) > 0)
@@ -150,13 +156,27 @@ public final class TagFamily {
     return releases;
   }
 
-  /** Returns the names that other families extend, such as tokio for tokio-util. */
-  private static Set<String> stemsOf(List<Member> releases) {
+  /**
+   * Returns the names that other families extend, such as tokio for tokio-util. Most recent
+   * releases must have the name, or else a plugin and plugin-old would outrank the product.
+   */
+  private static Set<String> stemsOf(List<Member> releases, Instant since) {
+    List<String> recent =
+        releases.stream()
+            .takeWhile(release -> !release.at().isBefore(since))
+            .map(release -> release.version().product() + "-")
+            .toList();
     return releases.stream()
         .map(release -> release.version().product())
         .filter(product -> product.contains("-"))
         .map(product -> product.substring(0, product.lastIndexOf('-')))
+        .distinct()
+        .filter(stem -> 2 * countStartingWith(stem + "-", recent) > recent.size())
         .collect(Collectors.toSet());
+  }
+
+  private static long countStartingWith(String prefix, List<String> names) {
+    return names.stream().filter(name -> name.startsWith(prefix)).count();
   }
 
   private static List<String> globs(List<Member> members) {
@@ -168,6 +188,7 @@ public final class TagFamily {
   }
 
   private boolean isOwnOf(String repository) {
-    return product.isEmpty() || ("/" + repository).toLowerCase(Locale.ROOT).endsWith("/" + product);
+    String name = NPM_SCOPE.matcher(product).replaceFirst("");
+    return name.isEmpty() || ("/" + repository).toLowerCase(Locale.ROOT).endsWith("/" + name);
   }
 }

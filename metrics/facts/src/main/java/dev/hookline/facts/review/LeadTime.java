@@ -38,13 +38,11 @@ public record LeadTime(
     Instant pushedAt = change.mergedAt();
     Instant startedAt = Timeline.min(Change.writtenAt(change.commits().get(0)), pushedAt);
     if (change.isFromClone()) {
-      return new LeadTime(
-          null,
-          null,
-          null,
-          null,
-          deployedAt == null ? null : seconds(startedAt, deployedAt),
-          Working.UNKNOWN);
+      Long total =
+          deployedAt == null || change.hasUnknownWaitUntil(deployedAt)
+              ? null
+              : seconds(startedAt, deployedAt);
+      return new LeadTime(null, null, null, null, total, Working.UNKNOWN);
     }
     Instant end = deployedAt == null ? pushedAt : Timeline.min(pushedAt, deployedAt);
     return ofMerged(startedAt, end, 0, 0, new Working(0L, 0L), deployedAt);

@@ -55,6 +55,10 @@ class TagFamilyTest {
       fork  | curl-8_5_0 rc-8_17_0-1 rc-8_17_0-2              | curl-8_5_0           | curl-*
       vite  | v5.0.0-beta.1 v5.0.0 cv@5.0.0 cv@5.0.1          | v5.0.0               | v*
       web   | v0.1 .. next-1.0.0 next-1.1.0 next-1.2.0        | next-1.2.0 next-1.1.0 next-1.0.0 | next-*
+      kit   | @sv/kit@2.0 @sv/adapter@1.0 @sv/adapter-node@1.0 | @sv/kit@2.0         | @sv/kit@*
+      Kit   | @acme/kit@2.0 @acme/ui@1.0 @acme/ui@1.1         | @acme/kit@2.0        | @acme/kit@*
+      fork  | p-old@0.1 p@1.0 s@1.1 s@1.2 s@1.3               | s@1.3 s@1.2 s@1.1    | s@*
+      fork  | t-1.0 t-util-0.1 t-util-0.2 docs-1.0            | t-1.0                | !t-*-* t-*
       lib   | 1.2 v1.3 v1.3.1-broken v1.4+b7 docs-1.0         | v1.4+b7 v1.3 1.2     | !docs-* v* *
       lib   | v1 v2 .. backup-2026-03-01                      | v2 v1                | v*
       go    | go1.21rc1 go1.21.0                              | go1.21.0             | go*
