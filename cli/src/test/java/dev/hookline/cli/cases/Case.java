@@ -79,9 +79,18 @@ record Case(String name, String org, JsonNode json) {
         .path("headers")
         .properties()
         .forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
+    // For the API, a case names the path, such as deployments.
+    String urlEventType =
+        provider.name().equals("api") ? delivery.path("event").asText().replaceFirst("s$", "") : "";
     Identification result =
         provider.identify(
-            new Delivery(org, provider.name(), h -> Optional.ofNullable(headers.get(h)), body, at),
+            new Delivery(
+                org,
+                provider.name(),
+                h -> Optional.ofNullable(headers.get(h)),
+                body,
+                at,
+                urlEventType),
             ContentType.JSON);
     if (!(result instanceof Identified identified)) {
       throw new AssertionError(name + ": " + result);

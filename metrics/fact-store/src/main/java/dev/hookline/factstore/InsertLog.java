@@ -56,6 +56,14 @@ record InsertLog(ClickHouseClient clickHouse) {
       FROM issues FINAL WHERE (org, source, id) IN (SELECT org, source, issue_id FROM %s)
       GROUP BY org, source, repo_id""";
 
+  /** A report changes when a repository gets its commit. */
+  private static final String REPORTS_OF_COMMITS =
+      """
+      SELECT 'deployment_reports' AS table, org, source, toUInt64(0) AS repository, toUInt64(0) AS rows, groupUniqArray(%d)(%s) AS ids
+      FROM (SELECT org, source, id FROM deployment_reports
+            WHERE repository = '' AND left(commit, 7) IN (SELECT nullIf(left(%s, 7), '') FROM %s))
+      GROUP BY org, source""";
+
   private static final String WRITTEN_BY_OTHERS =
       "SELECT DISTINCT org, scope AS name FROM %s AND toInt64(writer) <> {writer:Int64}";
 
@@ -86,6 +94,18 @@ record InsertLog(ClickHouseClient clickHouse) {
       Sql transitions = to.newRows(from, "issue_transitions");
       queries.add(Conditions.format(PROJECTS_OF_TRANSITIONS, ChangedIds.MAX_IDS + 1, transitions));
     }
+    ReportSelection.HASH_COLUMNS.forEach(
+        (table, column) -> {
+          if (listsIds && to.hasNewRows(from, table)) {
+            queries.add(
+                Conditions.format(
+                    REPORTS_OF_COMMITS,
+                    ChangedIds.MAX_IDS + 1,
+                    ReportSelection.CHANGED_ID,
+                    column,
+                    to.newRows(from, table)));
+          }
+        });
     return union(queries, NewObjects.class).stream().map(InsertLog::insertedRows).toList();
   }
 

@@ -3,6 +3,7 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
+import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.schema.objects.RowBinary;
@@ -45,8 +46,9 @@ final class ObjectReader {
 
   <T extends ModelObject> List<T> read(Class<T> type, Sql condition) {
     List<T> objects = new ArrayList<>();
+    Sql query = select(String.join(", ", InputTable.of(type).columns()), type, condition);
     clickHouse.binaryRows(
-        select(String.join(", ", InputTable.of(type).columns()), type, condition),
+        type == DeploymentReport.class ? ReportSelection.withHolders(query) : query,
         in -> {
           heap.accept(OBJECT_BYTES);
           objects.add(RowBinary.read(type, in, this::intern));

@@ -1,9 +1,13 @@
 package dev.hookline.factstore;
 
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Reconciliations;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -28,7 +32,32 @@ final class ReportSelection {
               WHERE org = {org:String} AND source = 'flux' AND %s AND %s)
           WHERE state != previous_state))""";
 
+  /** The columns that tell which commits a repository has. Their first 7 digits have an index. */
+  static final Map<String, String> HASH_COLUMNS =
+      Map.of("commits", "sha", "pushes", "after_sha", "pull_requests", "merge_commit_sha");
+
+  private static final String HOLDERS =
+      """
+      SELECT %2$s AS hash, concat(source, ':', toString(toInt64(repo_id))) AS holder FROM %1$s FINAL
+      WHERE org = {org:String} AND left(%2$s, 7) IN (SELECT left(commit, 7) FROM reports WHERE repository = '' AND commit != '')""";
+
+  private static final String WITH_HOLDERS =
+      """
+      WITH reports AS (%s)
+      SELECT reports.* REPLACE (if(reports.repository != '', reports.repository, arrayStringConcat(arraySort(arrayDistinct(
+          arrayMap(pair -> concat('%s', pair.2), arrayFilter(pair -> startsWith(pair.1, commit), pairs)))))) AS repository)
+      FROM reports LEFT JOIN (SELECT left(hash, 7) AS prefix, groupUniqArray((hash, holder)) AS pairs FROM (%s) GROUP BY prefix) AS holders
+          ON left(commit, 7) = prefix""";
+
   private ReportSelection() {}
+
+  /** Gives each report without a repository the {@link ServiceDirectory#HOLDER}s of its commit. */
+  static Sql withHolders(Sql reports) {
+    List<Sql> holders = new ArrayList<>();
+    HASH_COLUMNS.forEach((table, column) -> holders.add(Sql.of(HOLDERS.formatted(table, column))));
+    return Conditions.format(
+        WITH_HOLDERS, reports, ServiceDirectory.HOLDER, Conditions.union(holders));
+  }
 
   static String changedId(DeploymentReport report) {
     return Reconciliations.includes(report)

@@ -142,6 +142,7 @@ final class DeploymentRows {
                 deployment.production().decidedBy().label()),
             deployment.code().sha().isEmpty() ? null : deployment.code().sha(),
             deployment.code().isGuess(),
+            deployment.code().isRepositoryGuessed(),
             status(deployment),
             inRollout(judged),
             stability(judged.outcome(), judged.first()),

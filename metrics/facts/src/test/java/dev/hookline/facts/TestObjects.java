@@ -135,7 +135,7 @@ public final class TestObjects {
             .replaceAll(n -> GITLAB_TIME.format(NOW.plusSeconds(Long.parseLong(n.group(1)))));
     return new Delivery(
         delivery.path("source").asText("github"),
-        delivery.required("event").asText(),
+        delivery.required("event").asText().replaceFirst("^(deployment|incident)s$", "$1"),
         PADDING.matcher(body).replaceAll(n -> "x".repeat(Integer.parseInt(n.group(1)))),
         NOW.plusMillis(10L * index));
   }

@@ -41,8 +41,15 @@ public record Deployment(
    * @param ref the branch or tag that was requested
    * @param hashes possible commits of another repository, for GitOps
    * @param isGuess whether a rollback workflow is only assumed to have restored this commit
+   * @param isRepositoryGuessed whether only the reported commit tells the repository
    */
-  public record Code(String sha, String ref, String tag, List<String> hashes, boolean isGuess) {
+  public record Code(
+      String sha,
+      String ref,
+      String tag,
+      List<String> hashes,
+      boolean isGuess,
+      boolean isRepositoryGuessed) {
     private static final Pattern REF_PREFIX = Pattern.compile("^refs/(heads|tags)/");
 
     public Code {
@@ -50,7 +57,7 @@ public record Deployment(
     }
 
     Code(String sha, String ref, String tag, List<String> hashes) {
-      this(sha, ref, tag, hashes, /* isGuess= */ false);
+      this(sha, ref, tag, hashes, /* isGuess= */ false, /* isRepositoryGuessed= */ false);
     }
 
     static Code of(String sha, String ref) {
@@ -126,7 +133,7 @@ public record Deployment(
         id,
         environment,
         production,
-        new Code(sha, "", "", List.of(), isGuess),
+        new Code(sha, "", "", List.of(), isGuess, code.isRepositoryGuessed()),
         createdAt,
         progress,
         url,

@@ -65,14 +65,20 @@ final class DeploymentRules {
   }
 
   /** Returns the deployment that a report stands for. */
-  Deployment fromReport(DeploymentReport report, String commit) {
+  Deployment fromReport(DeploymentReport report, String commit, boolean isRepositoryGuessed) {
     return new Deployment(
         report.origin().source(),
         Reconciliations.includes(report) ? "flux" : "api",
         report.id(),
         report.environment(),
         environments.decide(report.environment()),
-        Deployment.Code.of(history.graph().expand(commit), ""),
+        new Deployment.Code(
+            history.graph().expand(commit),
+            "",
+            "",
+            List.of(),
+            /* isGuess= */ false,
+            isRepositoryGuessed),
         report.at(),
         report.status().equals("success")
             ? Deployment.Progress.success(report.at())
@@ -108,6 +114,6 @@ final class DeploymentRules {
     return !history.git().isEmpty()
         && rules.stream().noneMatch(rule -> rule.by() == Catalog.By.TAG)
         && services.stream().allMatch(service -> service.deployedFrom() == null)
-        && reports.stream().noneMatch(report -> fromReport(report, "").isLive());
+        && reports.stream().noneMatch(report -> fromReport(report, "", false).isLive());
   }
 }

@@ -24,6 +24,12 @@ public final class ServiceDirectory {
   /** The key of the unknown repository, and its scope. */
   public static final String UNKNOWN = "";
 
+  /**
+   * If a report names no repository, the fact store lists there the repositories that have its
+   * commit: each key after this text, which no name has.
+   */
+  public static final String HOLDER = " in ";
+
   private final Catalog writtenCatalog;
   private final Catalog catalog;
   private final RepositoryNames names;
@@ -226,18 +232,37 @@ public final class ServiceDirectory {
     return names.withName(fullName);
   }
 
+  /** Returns the repository that names give a report, or else the only one with its commit. */
+  String repositoryOf(DeploymentReport report) {
+    List<String> holders =
+        Stream.of(report.repository().split(HOLDER, -1))
+            .skip(1)
+            .filter(key -> names.withKey(key) != null)
+            .map(names::originalOf)
+            .distinct()
+            .toList();
+    return repositoryByName(report, holders.size() == 1 ? holders.get(0) : UNKNOWN);
+  }
+
+  /** Returns whether only its commit tells the repository of a report. */
+  boolean isRepositoryGuessed(DeploymentReport report) {
+    return !repositoryOf(report).equals(repositoryByName(report, UNKNOWN));
+  }
+
   /**
    * Returns the repository that a report names, or else the repository of its service. A report may
    * name an unknown repository, or the repository with the service's manifests.
    */
-  String repositoryOf(DeploymentReport report) {
+  private String repositoryByName(DeploymentReport report, String fallback) {
     String service = lower(serviceOf(report));
     String namedKey = withName(report.repository());
     if (!namedKey.equals(UNKNOWN) && !namedKey.equals(manifestsByService.get(service))) {
       return namedKey;
     }
+    boolean namesNone = report.repository().isEmpty() || report.repository().startsWith(HOLDER);
+    String usualKey = namesNone ? usualRepository(service) : UNKNOWN;
     return keyByCatalogService.getOrDefault(
-        service, report.repository().isEmpty() ? usualRepository(service) : UNKNOWN);
+        service, usualKey.equals(UNKNOWN) ? fallback : usualKey);
   }
 
   /**

@@ -240,7 +240,10 @@ public final class Services {
         byName.put(ServiceDirectory.lower(name), service);
         services.add(service);
       }
-      service.deployments().add(rules.fromReport(report, longestForm(report.commit(), commits)));
+      String commit = longestForm(report.commit(), commits);
+      service
+          .deployments()
+          .add(rules.fromReport(report, commit, directory.isRepositoryGuessed(report)));
     }
   }
 

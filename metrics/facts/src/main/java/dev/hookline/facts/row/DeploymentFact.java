@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param deploymentId the provider's id of the deployment, workflow run or release
  * @param sha deployed commit; null if unknown
  * @param isShaGuessed whether a rollback workflow is only assumed to have restored that commit
+ * @param isRepositoryGuessed whether only the reported commit tells the repository
  * @param counted whether the DORA metrics count the deployment
  * @param whyNot the reason if they do not
  * @param correction reason of the catalog's correction of the deployment or its rollout; null if
@@ -25,6 +26,7 @@ public record DeploymentFact(
     Target target,
     @Nullable String sha,
     boolean isShaGuessed,
+    boolean isRepositoryGuessed,
     Status status,
     InRollout rollout,
     Stability stability,
