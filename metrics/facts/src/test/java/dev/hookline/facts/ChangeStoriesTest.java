@@ -1,5 +1,7 @@
 package dev.hookline.facts;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.Map;
 import static dev.hookline.facts.Story.commit;
 import static dev.hookline.facts.Story.imported;
 import static dev.hookline.facts.Story.sha;
@@ -52,6 +54,26 @@ class ChangeStoriesTest {
         .extracting(row -> row.deployment().deploymentId(), ChangeFact::whyNot)
         .containsExactly(
             tuple(null, "not deployed yet"), tuple("v1.0.1", null), tuple("v1.0.1", "backport"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "[1.x] Add search (#1), true",
+    "[1.x] feat: search (#1), true",
+    "Prepare the index (#1), false"
+  })
+  void aNumberMakesACopyOnlyWithTheTitleOrTheSubjectOfTheMerge(String subject, boolean isCopy) {
+    Story story = new Story("github");
+    story.branch("stable", "root");
+    story.merge(1, "topic", "h1", "main", "m1");
+    story.amend(Map.of("pull_request", Map.of("title", "Add search")));
+    story.push("main", commit("m1", "feat: search (#1)"));
+    story.push("stable", commit("p", subject));
+    story.tag("v1.0.1", "p");
+
+    assertThat(story.rows("deployments: [{by: tag}]").all(ChangeFact.class))
+        .extracting(row -> row.deployment().deploymentId())
+        .containsExactly(isCopy ? "v1.0.1" : null);
   }
 
   @ParameterizedTest

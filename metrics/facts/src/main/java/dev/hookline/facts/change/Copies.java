@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 /**
  * Finds the changes that a commit is a cherry-pick of. Such a copy delivers its original.
  *
- * <p>A message names the original by the line of {@code git cherry-pick -x}, or by its {@code
- * (#123)}. An import also has real author dates, which a cherry-pick keeps. There, a later commit
- * with the same author, author date and subject on another branch is a copy too.
+ * <p>A message names the original by the line of {@code git cherry-pick -x}, or by its title and
+ * {@code (#123)}. An import also has real author dates, which a cherry-pick keeps. There, a later
+ * commit with the same author, author date and subject on another branch is a copy too.
  *
  * <p>A pull request is also a copy if its branch and head were merged into another branch too.
  */
@@ -228,7 +228,7 @@ final class Copies {
     if (originals.isEmpty()) {
       for (String number : commit.mentions().pullRequestNumbers()) {
         Change change = changes.withNumber(number);
-        if (change != null && !change.sha().equals(commit.sha()) && existedAt(change, commit)) {
+        if (change != null && !change.sha().equals(commit.sha()) && repeats(commit, change)) {
           originals.add(change);
         }
       }
@@ -240,10 +240,13 @@ final class Copies {
     return originals;
   }
 
-  /** On GitLab, (#12) is an issue. A later merge request with that number is not meant. */
-  private static boolean existedAt(Change change, Commit commit) {
-    PullRequestHistory request = change.request();
-    return request != null && !request.latest().createdAt().isAfter(commit.pushedAt());
+  /** A subject may only mention a number. A copy follows the merge, and keeps its words. */
+  private boolean repeats(Commit commit, Change change) {
+    Stream<String> mergeSubject =
+        Stream.ofNullable(history.log().commit(change.sha())).map(Commit::subject);
+    return !change.mergedAt().isAfter(commit.pushedAt())
+        && Stream.concat(Stream.of(change.title()), mergeSubject)
+            .anyMatch(text -> !text.isBlank() && commit.subject().contains(text.strip()));
   }
 
   /** A commit has all the work of a change if it is the merge commit, or the only other commit. */
