@@ -44,6 +44,9 @@ rollback_workflows: [Undo]
 # Labels, branches and titles of the pull requests that repair production.
 hotfixes: [urgent-fix]
 
+# Subjects of merge commits, which are no changes.
+merge_subjects: ["Merged in *"]
+
 # Branches that are cut from the line of development.
 release_branches: ["stable-*"]
 

@@ -1,7 +1,5 @@
 package dev.hookline.facts;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
 import static dev.hookline.facts.Story.commit;
 import static dev.hookline.facts.Story.imported;
 import static dev.hookline.facts.Story.sha;
@@ -12,8 +10,10 @@ import dev.hookline.facts.row.ChangeFact;
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.PullRequestFact;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which deployment ships which change, in stories that the cases do not tell. */
@@ -74,6 +74,33 @@ class ChangeStoriesTest {
     assertThat(story.rows("deployments: [{by: tag}]").all(ChangeFact.class))
         .extracting(row -> row.deployment().deploymentId())
         .containsExactly(isCopy ? "v1.0.1" : null);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          Merge remote-tracking branch 'origin/x' | ~~                           | false
+          Merge tag 'v1.0'                        | ~~                           | false
+          Merge develop                           | ~~                           | false
+          Merge origin/develop into main          | ~~                           | false
+          Merge accounts                          | ~~                           | true
+          Merge accounts into customers           | ~~                           | true
+          Merge branch offices                    | ~~                           | true
+          Merge develop and test settings         | ~~                           | true
+          Sync upstream                           | merge_subjects: [Sync *]     | false
+          Merge develop                           | merge_subjects: ["!Merge *"] | true
+          """)
+  void aDirectCommitIsAMergeOnlyWithGitsSubjectOrAKnownBranch(
+      String subject, String catalog, boolean isChange) {
+    Story story = new Story("github");
+    story.branch("main", "root");
+    story.push("main", commit("m", subject));
+    story.push("develop", commit("d", "Work"));
+
+    assertThat(story.rows(catalog).all(ChangeFact.class)).hasSize(isChange ? 1 : 0);
   }
 
   @ParameterizedTest

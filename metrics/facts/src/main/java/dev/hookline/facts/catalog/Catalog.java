@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollbackWorkflows the CI workflows that restore the previous deployment
  * @param hotfixes the labels, branches and titles of pull requests that repair production
  * @param releaseBranches the branches that are cut from the line of development
+ * @param mergeSubjects the subjects of merge commits
  * @param corrections in the order of the file
  * @param services sorted by name
  * @param people each person's accounts in lower case, such as {@code github:octocat}
@@ -34,6 +35,7 @@ public record Catalog(
     Incidents incidents,
     Patterns hotfixes,
     Patterns releaseBranches,
+    Patterns mergeSubjects,
     Issues issues,
     List<Correction> corrections,
     List<Service> services,
@@ -77,6 +79,7 @@ public record Catalog(
         incidents,
         hotfixes,
         releaseBranches,
+        mergeSubjects,
         issues,
         newCorrections,
         services,
@@ -98,6 +101,7 @@ public record Catalog(
         incidents,
         hotfixes,
         releaseBranches,
+        mergeSubjects,
         issues,
         corrections.stream().map(correction -> correction.renamed(currentName)).toList(),
         services.stream().map(service -> service.renamed(currentName)).toList(),

@@ -37,6 +37,7 @@ final class CatalogReader {
         "incidents",
         "hotfixes",
         "release_branches",
+        "merge_subjects",
         "issues",
         "corrections",
         "services",
@@ -58,6 +59,7 @@ final class CatalogReader {
         incidents(root.section("incidents")),
         root.patterns("hotfixes", DEFAULTS),
         root.patterns("release_branches", DEFAULTS),
+        root.patterns("merge_subjects", DEFAULTS),
         new Catalog.Issues(
             issues.patterns("dropped", DEFAULTS.section("issues")),
             issues.patterns("bugs", DEFAULTS.section("issues"))),

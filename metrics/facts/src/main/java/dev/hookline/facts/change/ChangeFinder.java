@@ -1,5 +1,6 @@
 package dev.hookline.facts.change;
 
+import dev.hookline.facts.graph.BranchLog;
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
@@ -18,15 +19,17 @@ final class ChangeFinder {
 
   private final Map<Key, Integer> indexes = new HashMap<>();
   private final PushLog log;
+  private final BranchLog branchLog;
   private final Branches branches;
 
-  private ChangeFinder(PushLog log, Branches branches) {
-    this.log = log;
+  private ChangeFinder(History history, Branches branches) {
+    this.log = history.log();
+    this.branchLog = history.branches();
     this.branches = branches;
   }
 
   static Relation<Change> changesOf(History history, Branches branches) {
-    ChangeFinder finder = new ChangeFinder(history.log(), branches);
+    ChangeFinder finder = new ChangeFinder(history, branches);
     Relation<Change> provided =
         history
             .log()
@@ -60,10 +63,10 @@ final class ChangeFinder {
   }
 
   /** A merge is no change. Neither is a commit that names its pull request, except for a revert. */
-  private static boolean isDirectCommit(Commit commit) {
+  private boolean isDirectCommit(Commit commit) {
     boolean namesRequest = !commit.mentions().pullRequestNumbers().isEmpty();
     boolean isRevert = !commit.mentions().revertedTitle().isEmpty();
-    return !commit.subject().startsWith("Merge ") && (!namesRequest || isRevert);
+    return !branchLog.isMerge(commit) && (!namesRequest || isRevert);
   }
 
   private Change of(Commit commit) {

@@ -113,7 +113,7 @@ public final class Changes {
         landed = new ArrayList<>(branches.cameWithMerge(change.sha(), push));
       }
     }
-    landed.removeIf(commit -> commit.subject().startsWith("Merge "));
+    landed.removeIf(history.branches()::isMerge);
     return landed;
   }
 

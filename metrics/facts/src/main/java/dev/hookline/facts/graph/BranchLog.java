@@ -1,18 +1,31 @@
 package dev.hookline.facts.graph;
 
+import dev.hookline.facts.catalog.DecidedBy;
+import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.incremental.Relation;
+import dev.hookline.model.Commit;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The pushes to each branch. A merge stands for its push if that push was not reported. */
 public final class BranchLog {
+  private static final Pattern MERGE_OF_BRANCH =
+      Pattern.compile("Merge '?(?:origin/|upstream/)?([^ ']+)'?(?: into \\S+)?");
+
+  private final CloneObjects git;
+  private final Patterns mergeSubjects;
   private final Relation<BranchPush> pushes;
   private final Index<String, BranchPush> byBranch;
 
-  BranchLog(PushLog log, Relation<PullRequestHistory> merged) {
+  BranchLog(
+      PushLog log, Relation<PullRequestHistory> merged, CloneObjects git, Patterns mergeSubjects) {
+    this.git = git;
+    this.mergeSubjects = mergeSubjects;
     Relation<BranchPush> lost =
         merged.derive(
             request ->
@@ -49,6 +62,20 @@ public final class BranchLog {
   /** Returns whether the branch's next push after a time does not start at its known commit. */
   public boolean hasGap(String branch, Instant at) {
     return after(branch, at).limit(1).anyMatch(next -> !next.before().equals(tip(branch, at)));
+  }
+
+  /** Returns whether a commit is a merge. Its subject decides only if its parents are unknown. */
+  public boolean isMerge(Commit commit) {
+    List<String> parents =
+        commit.parents().isEmpty() ? git.parents(commit.sha()) : commit.parents();
+    if (!parents.isEmpty()) {
+      return parents.size() > 1;
+    }
+    Patterns.Decision decision = mergeSubjects.decide(List.of(commit.subject()));
+    Matcher merge = MERGE_OF_BRANCH.matcher(commit.subject());
+    return decision.decidedBy() == DecidedBy.NOBODY
+        ? merge.matches() && first(merge.group(1)) != null
+        : decision.matches();
   }
 
   Relation<BranchPush> pushes() {

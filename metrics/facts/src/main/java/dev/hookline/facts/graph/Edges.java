@@ -139,8 +139,7 @@ final class Edges {
   private boolean rebases(BranchPush push, List<Commit> commits) {
     Set<String> subjects =
         log.firstSeen(push).stream().map(Commit::subject).collect(Collectors.toSet());
-    List<Commit> work =
-        commits.stream().filter(commit -> !commit.subject().startsWith("Merge ")).toList();
+    List<Commit> work = commits.stream().filter(commit -> !branches.isMerge(commit)).toList();
     return !work.isEmpty() && work.stream().map(Commit::subject).allMatch(subjects::contains);
   }
 
@@ -180,7 +179,7 @@ final class Edges {
     }
     Commit previous = log.commit(push.before());
     Commit last = push.commits().get(push.commits().size() - 1);
-    boolean isNewMerge = last.subject().startsWith("Merge ") && log.isFirstSeen(last, push);
+    boolean isNewMerge = branches.isMerge(last) && log.isFirstSeen(last, push);
     return (previous != null && last.authoredAt().isBefore(previous.authoredAt()))
         || (!push.onDefaultBranch() && listsKnownCommits(push) && !isNewMerge);
   }
@@ -235,7 +234,7 @@ final class Edges {
   private boolean hasMerge(BranchPush push) {
     Set<String> listed = new HashSet<>();
     for (Commit commit : push.commits()) {
-      if (commit.subject().startsWith("Merge ") || listed.contains(headOfMerge(commit.sha()))) {
+      if (branches.isMerge(commit) || listed.contains(headOfMerge(commit.sha()))) {
         return true;
       }
       listed.add(commit.sha());

@@ -28,7 +28,7 @@ public record History(
     CloneObjects git = objects.readClone();
     PushLog log = new PushLog(objects, git, isByBot);
     PullRequests requests = new PullRequests(objects, log);
-    BranchLog branches = new BranchLog(log, requests.merged());
+    BranchLog branches = new BranchLog(log, requests.merged(), git, catalog.mergeSubjects());
     BranchStarts starts =
         new BranchStarts(objects.flow(), branches, requests, defaultBranch, catalog);
     Relation<Edge> edges = Edges.of(objects, git, log, requests, branches, starts);

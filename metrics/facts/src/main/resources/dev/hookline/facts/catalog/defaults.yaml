@@ -57,6 +57,14 @@ incidents:
 # The word must come first, so "Document the hotfix process" is no hotfix.
 hotfixes: [hotfix, hotfix/*, hotfix-*, hotfix_*, "hotfix *", "hotfix:*", "hotfix(*", "hotfix!*", "[hotfix]*"]
 
+# Subjects of merge commits, which are no changes. They decide only if a commit's parents are not known.
+# "Merge X" and "Merge X into Y" are merges too, if X is a known branch.
+merge_subjects:
+  ["Merge branch '*", "Merge branches '*", "Merge remote-tracking branch*", "Merge remote branch '*",
+   "Merge tag '*", "Merge tags '*", "Merge commit '*", "Merge commits '*", "Merge pull request #*",
+   "Merge pull request '*", "Merge PR #*", "Merge #*", "Merge https://*", "Merge ssh://*", "Merge git://*",
+   "Merge github.com:*", "Merge gitlab.com:*"]
+
 # Branches that are cut from the line of development.
 release_branches: [release*]
 
