@@ -24,6 +24,9 @@ public final class CatalogDefaults {
   /** The logins of well-known coding agents, in lower case and without the suffix {@code [bot]}. */
   public static final List<String> AGENTS = ROOT.lowerCase("agents");
 
+  /** The logins of bots that have ordinary accounts. The view v_accounts repeats them. */
+  public static final Patterns BOT_LOGINS = ROOT.patterns("bot_logins");
+
   /** The names of standards, such as UTF in UTF-8. They look like the keys of Jira projects. */
   public static final List<String> STANDARDS = ROOT.texts("standards");
 

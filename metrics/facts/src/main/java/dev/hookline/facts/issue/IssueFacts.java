@@ -151,6 +151,10 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
 
   private static boolean isBug(Issue issue, Catalog catalog) {
     List<String> words = new ArrayList<>(issue.labels());
+    // A label may have a scope, as in kind/bug, type::bug and "type: bug".
+    for (String label : issue.labels()) {
+      words.add(label.substring(Math.max(label.lastIndexOf('/'), label.lastIndexOf(':')) + 1).strip());
+    }
     if (!issue.type().isEmpty()) {
       words.add(issue.type());
     }

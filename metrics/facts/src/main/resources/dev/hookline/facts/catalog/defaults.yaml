@@ -74,7 +74,7 @@ issues:
     [Won't Do, Won’t Do, Won't Fix, Won’t Fix, Not Planned, Declined, Cancelled, Canceled, Rejected,
      Obsolete, Abandoned, Withdrawn, Discarded, Duplicate, Cannot Reproduce, Not a Bug,
      "!Done", "!Fixed", "!Resolved", "!Closed", "!Completed", "!Released"]
-  # Types and labels of the issues that are bugs.
+  # Types and labels of the issues that are bugs. A label also matches by its part after the last / or colon.
   bugs: [bug]
 
 # Without events from Jira, a word such as SHOP-12 is the key of an issue, unless it starts with one of these.
@@ -87,6 +87,10 @@ standards:
 agents:
   [amazon-q-developer, chatgpt-codex-connector, claude, coderabbitai, codex, copilot, copilot-pull-request-reviewer,
    copilot-swe-agent, cursor, devin-ai-integration, gemini-code-assist, google-labs-jules, openhands-agent, sweep-ai]
+
+# Logins of bots that the provider does not mark. A login such as ReviewBot, with a capital B, is a bot too.
+# Your catalog has no such key: its bots adds an account, and its people makes an account human.
+bot_logins: [renovate, dependabot, "*-bot", "*_bot"]
 
 # These lists change no number, and are no keys of a catalog. Setup asks you about the names that they match.
 hints:

@@ -141,7 +141,7 @@ class IssueFactsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Bug, ui, true", "defect, ui, true", "'', kind/bug, true", "Story, debug, false"})
+  @CsvSource({"Bug, ui, true", "defect, ui, true", "'', kind/bug, true", "Story, debug, false", "'', 'Type: Bug', true", "'', a/b::defect, true", "'', bug/fixed, false", "x:bug, ui, false"})
   void theCatalogSaysWhichTypesAndLabelsAreBugs(String type, String label, boolean isBug) {
     Issue issue =
         new Issue(

@@ -49,6 +49,16 @@ class PeopleTest {
   }
 
   @Test
+  void wellKnownLoginsAndTheLastWordBotAreBotsUnlessTheyAreAPersonsAccount() {
+    People people = People.of(parse("people: {noor: ['gitea:NoorDeBot']}"), List.of(), List.of());
+
+    assertThat(List.of("renovate", "Dependabot", "ReviewBot", "CIBot", "K8sBot"))
+        .allMatch(login -> people.byLogin("gitea", login, false).kind().equals("bot"));
+    assertThat(List.of("Abbot", "ABBOT", "BotAnist", "renovater", "NoorDeBot"))
+        .allMatch(login -> people.byLogin("gitea", login, false).kind().equals("human"));
+  }
+
+  @Test
   void aColleagueIsInATeamAtThatTimeOrLater() {
     List<TeamChange> changes =
         List.of(change(10, 1, "core", "1", true), change(30, 1, "core", "1", false));

@@ -63,8 +63,7 @@ record ReviewerWords(WordSource source, PeopleVisibility people) {
   /** Strangers comment on a public repository, but an approval is often a colleague's. */
   private static Meaning meaning(ResultRow row) {
     if (row.isTrue("has_bot_suffix")) {
-      return new Meaning(
-          "A bot, because its login ends in -bot or _bot.", DecidedBy.DEFAULT, false);
+      return new Meaning("A bot, because of its login.", DecidedBy.DEFAULT, false);
     }
     DecidedBy decidedBy = row.isTrue("is_listed") ? DecidedBy.CATALOG : DecidedBy.PROVIDER;
     return switch (row.text("reason")) {
