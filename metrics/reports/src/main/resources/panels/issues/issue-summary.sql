@@ -1,7 +1,7 @@
 -- title: Issues at a glance
 -- order: 500
 -- chart: value
--- about: Issues, compared with the previous period. They come from GitHub, GitLab, Gitea and Jira. The lead time leaves out sub-tasks, duplicates and issues closed as not planned.
+-- about: Issues, compared with the previous period. They come from GitHub, GitLab, Gitea and Jira. The lead time leaves out sub-tasks, duplicates and issues closed as not planned. The cycle time is the time in progress, which only Jira reports.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
@@ -9,6 +9,8 @@ SELECT
     ('Resolved', 'issues:resolved', 'issues', countIf(is_resolution)) AS resolved,
     ('Lead time of issues', 'issue-lead-time', 'issue',
         quantileExactInclusiveIf(0.5)(lead_seconds, is_resolution), countIf(is_resolution AND lead_seconds IS NOT NULL)) AS median_seconds,
+    ('Cycle time of issues', 'issue-cycle-time', 'issue',
+        quantileExactInclusiveIf(0.5)(cycle_seconds, is_resolution), countIf(is_resolution AND cycle_seconds IS NOT NULL)) AS cycle_median_seconds,
     ('Reopened at least once', '', 'resolved issue',
         avgOrNullIf(reopen_count > 0, is_resolution), countIf(is_resolution)) AS reopened_share
 FROM v_issues

@@ -67,7 +67,9 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
             history(issue, key, ownTransitions, categories.byStatus());
         String parentKey = parentKey(issue, ownTransitions);
         transitionRows.addAll(history);
-        issueRows.add(row(new Resolution(issue, history), key, parentKey, project, catalog));
+        Resolution resolution = new Resolution(issue, history);
+        Long cycleSeconds = categories.secondsInProgress(ownTransitions, resolution.resolvedAt());
+        issueRows.add(row(resolution, cycleSeconds, key, parentKey, project, catalog));
       }
     }
     return new IssueFacts(List.copyOf(issueRows), List.copyOf(transitionRows));
@@ -117,7 +119,12 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
   }
 
   private static IssueFact row(
-      Resolution resolution, String key, String parentKey, String project, Catalog catalog) {
+      Resolution resolution,
+      @Nullable Long cycleSeconds,
+      String key,
+      String parentKey,
+      String project,
+      Catalog catalog) {
     Issue issue = resolution.issue();
     Instant resolvedAt = resolution.resolvedAt();
     String whyNot = resolution.whyNot(catalog.issues().dropped());
@@ -143,6 +150,7 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         resolvedAt,
         resolution.reopenCount(),
         resolvedAt == null || whyNot != null ? null : seconds(issue.createdAt(), resolvedAt),
+        whyNot != null ? null : cycleSeconds,
         orNull(issue.assigneeId()),
         orNull(issue.namedDeployment()),
         issue.url(),
@@ -153,7 +161,8 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     List<String> words = new ArrayList<>(issue.labels());
     // A label may have a scope, as in kind/bug, type::bug and "type: bug".
     for (String label : issue.labels()) {
-      words.add(label.substring(Math.max(label.lastIndexOf('/'), label.lastIndexOf(':')) + 1).strip());
+      words.add(
+          label.substring(Math.max(label.lastIndexOf('/'), label.lastIndexOf(':')) + 1).strip());
     }
     if (!issue.type().isEmpty()) {
       words.add(issue.type());

@@ -2,8 +2,10 @@ package dev.hookline.facts.issue;
 
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +40,37 @@ public record StatusCategories(Map<String, String> byStatus) {
             move ->
                 ids.contains(move.issueId())
                     && Objects.equals(byStatus.get(move.toId()), categoryOf(move)));
+  }
+
+  /**
+   * Adds up an issue's stays in progress until its resolution. Returns null if it is open, has no
+   * such stay, or if the start or the end of a stay was not seen.
+   */
+  @Nullable Long secondsInProgress(
+      List<IssueTransition> oldestFirst, @Nullable Instant resolvedAt) {
+    if (resolvedAt == null) {
+      return null;
+    }
+    long seconds = 0;
+    String status = "";
+    long since = 0;
+    for (IssueTransition move :
+        oldestFirst.stream().filter(StatusCategories::setsStatus).toList()) {
+      long at = Math.min(move.at().getEpochSecond(), resolvedAt.getEpochSecond());
+      if (isInProgress(status) || isInProgress(move.fromId())) {
+        if (!status.equals(move.fromId())) {
+          return null;
+        }
+        seconds += at - since;
+      }
+      status = move.toId();
+      since = at;
+    }
+    return seconds == 0 || isInProgress(status) ? null : seconds;
+  }
+
+  private boolean isInProgress(String status) {
+    return "indeterminate".equals(byStatus.get(status));
   }
 
   private static Set<Long> idsOfExisting(Collection<Issue> issues) {

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param resolvedAt when it was resolved last; null while it is open
  * @param reopenCount how often it was reopened
  * @param leadSeconds from its creation to its last resolution
+ * @param cycleSeconds total time in statuses of the category in progress, until its last
+ *     resolution; null if it has no lead time, was never in progress, or that time is not known
  * @param assigneeId account that it is assigned to; null if there is none
  * @param namedDeployment deployment that its text names, as deployment: 123
  * @param url its page
@@ -51,6 +53,7 @@ public record IssueFact(
     @Nullable Instant resolvedAt,
     long reopenCount,
     @Nullable Long leadSeconds,
+    @Nullable Long cycleSeconds,
     @Nullable String assigneeId,
     @Nullable String namedDeployment,
     String url,

@@ -141,7 +141,16 @@ class IssueFactsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Bug, ui, true", "defect, ui, true", "'', kind/bug, true", "Story, debug, false", "'', 'Type: Bug', true", "'', a/b::defect, true", "'', bug/fixed, false", "x:bug, ui, false"})
+  @CsvSource({
+    "Bug, ui, true",
+    "defect, ui, true",
+    "'', kind/bug, true",
+    "Story, debug, false",
+    "'', 'Type: Bug', true",
+    "'', a/b::defect, true",
+    "'', bug/fixed, false",
+    "x:bug, ui, false"
+  })
   void theCatalogSaysWhichTypesAndLabelsAreBugs(String type, String label, boolean isBug) {
     Issue issue =
         new Issue(
@@ -172,6 +181,37 @@ class IssueFactsTest {
     assertThat(IssueFacts.compute(CATALOG, "SHOP", List.of(issue), List.of()).issues())
         .extracting(IssueFact::isBug)
         .containsExactly(isBug);
+  }
+
+  /** Each move is "second from to". The statuses 2 and 3 are in progress, and 4 is done. */
+  @ParameterizedTest
+  @CsvSource({
+    "10 1 2; 20 2 1; 50 1 2; 55 2 3; 70 3 4, 30",
+    "10 1 2; 20 2 4; 50 4 2; 55 2 4, 15",
+    "10 1 4,",
+    "10 1 2; 20 2 1,",
+    "20 2 1; 50 1 2; 55 2 4,",
+    "10 1 2; 50 1 2; 55 2 4,"
+  })
+  void theCycleTimeAddsUpTheStaysInProgressIfAllWereSeen(String moves, Long cycleSeconds) {
+    List<String> categories = List.of("", "new", "indeterminate", "indeterminate", "done");
+    List<IssueTransition> transitions =
+        Stream.of(moves.split("; ", -1))
+            .map(move -> move.split(" ", -1))
+            .map(
+                move ->
+                    change(
+                        Long.parseLong(move[0]),
+                        "status",
+                        move[1],
+                        move[2],
+                        categories.get(Integer.parseInt(move[2]))))
+            .toList();
+    Issue issue = issue("SHOP-1", transitions.get(transitions.size() - 1).toCategory(), "");
+
+    assertThat(IssueFacts.compute(CATALOG, "SHOP", List.of(issue), transitions).issues())
+        .extracting(IssueFact::cycleSeconds)
+        .containsExactly(cycleSeconds);
   }
 
   private static Issue issue(String key, String category, String closeReason) {

@@ -75,6 +75,20 @@ final class IssueHistories {
               "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 3600");
           h.expectExplanation("time-in-status", "value, why_not = ''", "3600 1", "10800 1");
         });
+    histories.add(
+        "the stays of a ticket that is put back are added up",
+        h -> {
+          JiraIssue story =
+              h.company.jiraProject("SHOP").issue(h.ada, at("2 09:00"), "Story", "High");
+          story.transition(h.ada, at("2 10:00"), JiraStatus.IN_PROGRESS);
+          story.transition(h.ada, at("2 11:00"), JiraStatus.TO_DO);
+          story.transition(h.ada, at("2 15:00"), JiraStatus.IN_PROGRESS);
+          story.transition(h.ada, at("2 17:00"), JiraStatus.DONE);
+          h.expectPanel(
+              "time-in-status", "status, median_seconds", "To Do 18000", "In Progress 10800");
+          h.expectExplanation("time-in-status", "value, why_not = ''", "10800 1", "18000 1");
+          h.expectExplanation("issue-cycle-time", "value, why_not = ''", "10800 1");
+        });
   }
 
   private static void addEffort(Histories histories) {
