@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,23 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
     visitValues(type.cast(object), (column, value) -> row.put(column.name(), value));
     return row;
+  }
+
+  /** Returns a copy of an object with other values. A nested record is one value. */
+  public ModelObject copy(
+      ModelObject object, BiFunction<Column, @Nullable Object, @Nullable Object> newValue) {
+    List<@Nullable Object> values = new ArrayList<>();
+    List<Class<?>> types = new ArrayList<>();
+    try {
+      for (Component component : COMPONENTS.get(type)) {
+        Object value = component.accessor().getAccessor().invoke(object);
+        values.add(newValue.apply(component.column(), value));
+        types.add(component.column().type());
+      }
+      return type.getConstructor(types.toArray(Class<?>[]::new)).newInstance(values.toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot copy a row of " + table, e);
+    }
   }
 
   private static void addColumns(Class<?> record, List<Column> columns) {

@@ -1,14 +1,25 @@
 package dev.hookline.provider;
 
 import dev.hookline.model.Account;
+import dev.hookline.model.Commit;
 import dev.hookline.model.Limits;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectType.Column;
+import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Push;
+import dev.hookline.model.Release;
 import dev.hookline.model.Repository;
 import dev.hookline.provider.NormalizedEvent.Credit;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the objects of an event: its accounts, its repository, and the provider's objects. */
 final class EventObjects {
@@ -31,7 +42,40 @@ final class EventObjects {
       objects.add(
           new Repository(origin, event.repoId(), name, provider.defaultBranch(event.fields())));
     }
-    objects.addAll(provider.objects(event));
+    for (ModelObject object : provider.objects(event)) {
+      withoutFutureTimes(object, event.receipt().receivedAt()).ifPresent(objects::add);
+    }
     return objects.subList(0, Math.min(objects.size(), Limits.MAX_OBJECTS));
+  }
+
+  /**
+   * Removes the times that cannot have happened yet. An optional time, such as an end, becomes
+   * unknown. An object that needs the time is dropped, unless the commit graph needs the object.
+   */
+  private static Optional<ModelObject> withoutFutureTimes(ModelObject object, Instant receivedAt) {
+    Map<Column, @Nullable Object> replacements = new HashMap<>();
+    ObjectType.visitValues(
+        object,
+        (column, value) -> {
+          if (value instanceof Instant time
+              && EventTimeSource.isFuture(time, receivedAt)
+              && !column.name().equals("due_at")) {
+            replacements.put(column, column.nullable() ? null : receivedAt);
+          }
+        });
+    if (replacements.isEmpty()) {
+      return Optional.of(object);
+    }
+    return replacements.keySet().stream().allMatch(column -> isReplaceable(object, column))
+        ? Optional.of(ObjectTypes.of(object).copy(object, replacements::getOrDefault))
+        : Optional.empty();
+  }
+
+  /** GitHub gives a release the date of its commit as created_at. */
+  private static boolean isReplaceable(ModelObject object, Column column) {
+    return column.nullable()
+        || object instanceof Commit
+        || object instanceof Push
+        || (object instanceof Release && column.name().equals("created_at"));
   }
 }

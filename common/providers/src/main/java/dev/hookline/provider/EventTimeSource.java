@@ -1,6 +1,7 @@
 package dev.hookline.provider;
 
 import java.time.Duration;
+import java.time.Instant;
 
 /** Where an event's time comes from. */
 public enum EventTimeSource {
@@ -18,6 +19,11 @@ public enum EventTimeSource {
 
   EventTimeSource(String wireName) {
     this.wireName = wireName;
+  }
+
+  /** Returns whether a time is too far after the receipt to have happened. */
+  public static boolean isFuture(Instant time, Instant receivedAt) {
+    return time.isAfter(receivedAt.plus(MAX_CLOCK_SKEW));
   }
 
   /** Returns the stored name. */

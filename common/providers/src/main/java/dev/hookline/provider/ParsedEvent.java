@@ -41,12 +41,12 @@ public record ParsedEvent(
    * @param rank 0 to 3, such as a {@link StateRank}; decides between states with the same time
    */
   public Origin latest(Instant changedAt, int rank) {
-    return origin(Versions.latest(changedAt, rank, hash()));
+    return latestOrProvisional(changedAt, rank, hash());
   }
 
   /** Like {@link #latest(Instant, int)}, with a sequence number that decides after the rank. */
   public Origin latest(Instant changedAt, int rank, long sequence) {
-    return origin(Versions.latest(changedAt, rank, Versions.withSequence(sequence, hash())));
+    return latestOrProvisional(changedAt, rank, Versions.withSequence(sequence, hash()));
   }
 
   /**
@@ -61,6 +61,13 @@ public record ParsedEvent(
   /** Returns an origin whose version loses to every {@link #latest}, and to a later time. */
   public Origin provisional(Instant at) {
     return origin(Versions.provisional(at, hash()));
+  }
+
+  /** A state that is dated in the future must not hide the real states that follow it. */
+  private Origin latestOrProvisional(Instant changedAt, int rank, long hash) {
+    return EventTimeSource.isFuture(changedAt, receipt.receivedAt())
+        ? provisional(changedAt)
+        : origin(Versions.latest(changedAt, rank, hash));
   }
 
   private long hash() {

@@ -112,7 +112,7 @@ public final class WebhookNormalizer implements Normalizer {
       return new EventTime(Instant.EPOCH, receivedAt, EventTimeSource.RECEIVED, /* late= */ false);
     }
     Instant time = payloadTime.get();
-    boolean inFuture = time.isAfter(receivedAt.plus(EventTimeSource.MAX_CLOCK_SKEW));
+    boolean inFuture = EventTimeSource.isFuture(time, receivedAt);
     EventTimeSource source = inFuture ? EventTimeSource.FUTURE : EventTimeSource.PAYLOAD;
     return new EventTime(time, time, source, lateness.isLate(time, receivedAt));
   }

@@ -133,6 +133,40 @@ class EventObjectsTest {
   }
 
   @Test
+  void aDeploymentOverADayAfterItsReceiptIsDropped() {
+    String body =
+        "{'repository':{'id':1},'deployment_status':{'id':2,'created_at':'%s'},'deployment':{'id':3,'created_at':60}}";
+    Instant limit = Bodies.RECEIVED.plusSeconds(86_400);
+
+    assertThat(normalize("github", "deployment_status", body.formatted(limit)).objects())
+        .hasSize(1);
+    assertThat(
+            normalize("github", "deployment_status", body.formatted(limit.plusSeconds(1)))
+                .objects())
+        .isEmpty();
+  }
+
+  @Test
+  void aCommitFromTheFutureStaysInTheGraph() {
+    String body = PUSH.formatted("main", "{'id':'a','timestamp':'2027-03-02T09:00:00Z'}");
+
+    assertThat(only(normalize("github", "push", body), Commit.class))
+        .map(Commit::authoredAt)
+        .containsExactly(Bodies.RECEIVED);
+  }
+
+  @Test
+  void anIssueMayBeDueButNotResolvedInTheFuture() {
+    String times =
+        "'duedate':'2027-03-02','resolutiondate':'2027-03-02T09:00:00.000+0000','created'";
+    String body = ISSUE.formatted("'x':1").replace("'created'", times);
+
+    assertThat(only(normalize("jira", "jira:issue_updated", body), Issue.class))
+        .map(issue -> issue.dueAt() + " " + issue.resolvedAt())
+        .containsExactly("2027-03-02T00:00:00Z null");
+  }
+
+  @Test
   void anyValidJsonGivesItsObject() {
     String extra =
         "'a':1234567890123456789012345,'b':'" + "x".repeat(2_000_000) + "','\\ud83d':'\\udc00'";

@@ -74,8 +74,9 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
             .min(Comparator.comparing(NotifiedAlert::startedAt).thenComparing(NotifiedAlert::id))
             .map(first -> "incident:" + first.id())
             .orElse("");
+    String action = fields.number("truncatedAlerts").orElse(0) > 0 ? "truncated" : "";
     return new ExtractedEvent(
-        new Subject("", 0, "", Actor.NONE, entity),
+        new Subject(action, 0, "", Actor.NONE, entity),
         alerts.stream().map(NotifiedAlert::changedAt).max(Comparator.naturalOrder()),
         Credit.NOTHING);
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 record NotifiedAlert(Fields fields) {
 
   static final PathTree FIELDS =
-      PathTree.of(List.of())
+      PathTree.of(List.of("truncatedAlerts"))
           .withElements(
               "alerts",
               List.of(

@@ -151,8 +151,7 @@ final class ReportValidator {
     } else if (!rule.accepts().test(value)) {
       String absent = field.required() ? "" : ", or be left out";
       throw error(field.name(), "must be " + rule.description() + absent + "; got " + quote(value));
-    } else if (rule.equals(TIME)
-        && time(value).isAfter(receivedAt.plus(EventTimeSource.MAX_CLOCK_SKEW))) {
+    } else if (rule.equals(TIME) && EventTimeSource.isFuture(time(value), receivedAt)) {
       throw error(field.name(), "is over a day after now, " + receivedAt + "; check your clock");
     }
   }

@@ -63,6 +63,22 @@ class AlertmanagerProviderTest {
     assertThat(Bodies.unreadable(result).detail()).contains("at most 2048", "group_by");
   }
 
+  @Test
+  void anEndInAYearIsUnknownAndLosesToARealResolve() {
+    ServiceAlert future = read(BODY.replace("2026-03-02T10", "2027-03-02T10"));
+
+    assertThat(future.resolvedAt()).isNull();
+    assertThat(future.origin().version()).isLessThan(read(BODY).origin().version());
+  }
+
+  @Test
+  void aNotificationThatMaxAlertsCutOffHasTheActionTruncated() {
+    byte[] body = BODY.replace("orgId", "truncatedAlerts").getBytes(UTF_8);
+
+    assertThat(Bodies.normalize("alertmanager", "firing", body).subject().action())
+        .isEqualTo("truncated");
+  }
+
   private static ServiceAlert read(String body) {
     return (ServiceAlert)
         Bodies.normalize("alertmanager", "firing", body.getBytes(UTF_8)).objects().get(0);
