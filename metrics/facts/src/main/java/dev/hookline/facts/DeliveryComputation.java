@@ -108,7 +108,7 @@ public final class DeliveryComputation {
     Blame blame = new Blame(rollouts, catalog.incidents(), corrections);
     retractions.forEach(Runnable::run);
     retractions.clear();
-    for (IncidentCandidate incident : scope.incidentCandidates()) {
+    for (IncidentCandidate incident : scope.incidentCandidates(blame)) {
       retractions.add(sink.add(blame.attach(org, incident)));
     }
     services.stream()

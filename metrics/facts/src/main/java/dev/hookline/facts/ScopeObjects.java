@@ -3,6 +3,7 @@ package dev.hookline.facts;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.AlertIncident;
+import dev.hookline.facts.failure.Blame;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.failure.Suspects;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The input of the delivery rules: the repositories of a scope, and the objects routed to it. */
 public final class ScopeObjects {
@@ -58,10 +60,18 @@ public final class ScopeObjects {
     repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
     keys.forEach(this::addRepository);
     routed.forEach(withoutRepository::add);
-    incidents = findIncidents();
+    incidents = findIncidentsWithoutAlerts();
     // A correction can move an incident here. Its row still names the services of its own scope.
+    Stream<Suspects> ofAlerts =
+        withoutRepository
+            .all(ServiceAlert.class)
+            .map(directory.catalog().incidents()::serviceOf)
+            .distinct()
+            .map(name -> Suspects.ofService(name, directory));
     for (Suspects suspects :
-        incidents.stream().map(IncidentCandidate::suspects).distinct().toList()) {
+        Stream.concat(incidents.stream().map(IncidentCandidate::suspects), ofAlerts)
+            .distinct()
+            .toList()) {
       addRepository(suspects.repository());
       suspects.services().forEach(name -> addRepository(directory.repositoryOfService(name)));
     }
@@ -125,11 +135,20 @@ public final class ScopeObjects {
   }
 
   /** Returns the incidents of all sources, oldest first. */
-  List<IncidentCandidate> incidentCandidates() {
-    return incidents;
+  List<IncidentCandidate> incidentCandidates(Blame blame) {
+    List<IncidentCandidate> candidates = new ArrayList<>(incidents);
+    AlertIncident.group(
+            withoutRepository.all(ServiceAlert.class).toList(), directory, blame::nextRollout)
+        .forEach(incident -> candidates.add(incident.candidate()));
+    candidates.sort(
+        Comparator.comparing(IncidentCandidate::openedAt)
+            .thenComparing(IncidentCandidate::source)
+            .thenComparing(IncidentCandidate::id)
+            .thenComparing(IncidentCandidate::key));
+    return candidates;
   }
 
-  private List<IncidentCandidate> findIncidents() {
+  private List<IncidentCandidate> findIncidentsWithoutAlerts() {
     List<IncidentCandidate> candidates = incidentsFromIssues();
     for (Incident incident :
         MergedIncidents.resolveAll(withoutRepository.all(Incident.class).toList())) {
@@ -142,13 +161,6 @@ public final class ScopeObjects {
             IncidentCandidate.of(report, Suspects.ofService(report.service(), directory)));
       }
     }
-    AlertIncident.group(withoutRepository.all(ServiceAlert.class).toList(), directory)
-        .forEach(incident -> candidates.add(incident.candidate()));
-    candidates.sort(
-        Comparator.comparing(IncidentCandidate::openedAt)
-            .thenComparing(IncidentCandidate::source)
-            .thenComparing(IncidentCandidate::id)
-            .thenComparing(IncidentCandidate::key));
     return candidates;
   }
 

@@ -47,6 +47,54 @@ class AlertStoriesTest {
     assertThat(incidents(story.rowsByScope(SHOP))).as(name).isEqualTo(expected);
   }
 
+  @ParameterizedTest(name = "{0} {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          env: staging                       |                                                     | not production
+          environment: blue, stage: qa       |                                                     | not production
+          env: prod, cluster: staging        |                                                     |
+          cluster: blue                      |                                                     |
+          cluster: blue                      | production: ['!blue']                               | not production
+          cluster: review                    |                                                     | not production
+          namespace: review                  |                                                     |
+          namespace: pre-orders              |                                                     |
+          namespace: plan-staging            |                                                     | not production
+          namespace: shop-pre-prod           |                                                     | not production
+          namespace: non_production          |                                                     | not production
+          namespace: review                  | production: ['!review']                             | not production
+          namespace: shop                    | production: [production, '!*']                      |
+          tier: dev                          | incidents: {environment_labels: [tier]}             | not production
+          env: qa                            | services: {shop: {repository: acme/shop, environment: qa}} | no production deployment before it
+          env: qa                            | services: {lab: {repository: acme/lab, environment: qa}}   | not production
+          alertname: DatasourceNoData        |                                                     | ignored alert
+          alertname: DatasourceNoData        | incidents: {ignored_alerts: ['!DatasourceNoData']}  |
+          alertname: Heartbeat               | incidents: {ignored_alerts: [heart*]}               | ignored alert
+          """)
+  void anAlertThatDoesNotCountHasARowWithTheReason(String labels, String catalog, String whyNot) {
+    send("a shop 1 10", labels.replaceAll("[\\w-]+", "\"$0\""));
+
+    assertThat(story.rowsByScope(catalog == null ? "{}" : catalog).all(IncidentFact.class))
+        .map(IncidentFact::whyNot)
+        .containsExactly(whyNot);
+  }
+
+  @Test
+  void theNextRolloutEndsAnAlertWithoutAResolve() {
+    send("a shop 1 -");
+    deploy(2);
+    deploy(3);
+    send("b shop 1000 1010");
+
+    CaseRows rows = story.rowsByScope("{}");
+
+    assertThat(incidents(rows)).isEqualTo("1 -, 1000 1010");
+    assertThat(rows.rollouts())
+        .map(row -> row.stability().isRework())
+        .containsExactly(false, true, false);
+  }
+
   @Test
   void aServiceThatOnlyReportsNameHasOneIncidentWhateverTheCase() {
     story.report("Pay", "", "m1", "success");
@@ -101,6 +149,10 @@ class AlertStoriesTest {
 
   /** Each alert is its fingerprint, service, start and end. It is firing if the end is a dash. */
   private void send(String alerts) {
+    send(alerts, "\"namespace\": \"shop\"");
+  }
+
+  private void send(String alerts, String otherLabels) {
     for (String alert : alerts.split(", ", -1)) {
       String[] words = alert.split(" ", -1);
       String status = words[3].equals("-") ? "firing" : "resolved";
@@ -109,9 +161,9 @@ class AlertStoriesTest {
           status,
           """
           {"alerts": [{"status": "%s", "fingerprint": "%s", "startsAt": "%s", "endsAt": "%s",
-            "labels": {"severity": "critical", "service": "%s", "namespace": "shop"}}]}
+            "labels": {"severity": "critical", "service": "%s", %s}}]}
           """
-              .formatted(status, words[0], time(words[2]), time(words[3]), words[1]));
+              .formatted(status, words[0], time(words[2]), time(words[3]), words[1], otherLabels));
     }
   }
 

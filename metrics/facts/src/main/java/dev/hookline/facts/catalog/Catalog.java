@@ -182,6 +182,8 @@ public record Catalog(
    * @param window the longest time from a rollout to an incident, revert or hotfix that fails it
    * @param severities the severities of the alerts that count
    * @param serviceLabels the labels that may name an alert's service, by priority
+   * @param environmentLabels the labels that may name an alert's environment, by priority
+   * @param ignoredAlerts the names of the alerts that join no incident
    */
   public record Incidents(
       Patterns labels,
@@ -190,7 +192,9 @@ public record Catalog(
       boolean matchAll,
       Duration window,
       Patterns severities,
-      List<String> serviceLabels) {
+      List<String> serviceLabels,
+      List<String> environmentLabels,
+      Patterns ignoredAlerts) {
 
     /** Returns whether an issue with this type and these labels is an incident. Ignores case. */
     public boolean matches(String type, List<String> issueLabels) {
@@ -199,7 +203,7 @@ public record Catalog(
       return matchAll ? hasType && hasLabel : hasType || hasLabel;
     }
 
-    /** Returns whether an alert is part of an incident. */
+    /** Returns whether an alert is severe enough for an incident. */
     public boolean matches(ServiceAlert alert) {
       return severities.matches(alert.severity());
     }

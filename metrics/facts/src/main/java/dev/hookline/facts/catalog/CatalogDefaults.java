@@ -36,6 +36,15 @@ public final class CatalogDefaults {
   /** The types and labels of issues that sound like incidents. No rule uses them. */
   public static final Patterns INCIDENT_WORDS = ROOT.section("hints").patterns("incidents");
 
+  /** The names of alerts that sound as if they are about the monitoring. No rule uses them. */
+  public static final Patterns MONITORING_ALERTS = ROOT.section("hints").patterns("alerts");
+
+  /** The names of programs that report the metrics of other services. No rule uses them. */
+  public static final Patterns EXPORTERS = ROOT.section("hints").patterns("exporters");
+
+  /** The words that say nothing about the environment if a namespace has them. */
+  public static final List<String> PRODUCT_WORDS = ROOT.texts("product_words");
+
   private CatalogDefaults() {}
 
   private static Section parse() {

@@ -115,7 +115,15 @@ final class CatalogReader {
 
   private static Incidents incidents(Section incidents) {
     incidents.allow(
-        "labels", "types", "external", "match", "window", "severities", "service_labels");
+        "labels",
+        "types",
+        "external",
+        "match",
+        "window",
+        "severities",
+        "service_labels",
+        "environment_labels",
+        "ignored_alerts");
     Section defaults = DEFAULTS.section("incidents");
     Patterns labels = incidents.patterns("labels", defaults);
     Patterns types = incidents.patterns("types", defaults);
@@ -133,9 +141,13 @@ final class CatalogReader {
         match.equals("all"),
         incidents.has("window") ? window(incidents) : DEFAULT_WINDOW,
         incidents.patterns("severities", defaults),
-        Stream.of(incidents, defaults)
-            .flatMap(section -> section.texts("service_labels").stream())
-            .toList());
+        labelNames("service_labels", incidents, defaults),
+        labelNames("environment_labels", incidents, defaults),
+        incidents.patterns("ignored_alerts", defaults));
+  }
+
+  private static List<String> labelNames(String key, Section... sections) {
+    return Stream.of(sections).flatMap(section -> section.texts(key).stream()).toList();
   }
 
   private static Duration window(Section incidents) {

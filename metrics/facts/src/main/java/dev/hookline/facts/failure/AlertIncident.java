@@ -1,6 +1,7 @@
 package dev.hookline.facts.failure;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.deployment.AlertEnvironments;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.ServiceAlert;
@@ -17,11 +18,16 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
-/** The alerts of one service that overlap in time. The first alert gives the incident its id. */
+/**
+ * The alerts of one service that overlap in time. The first alert gives the incident its id. An
+ * alert that does not count stays alone, so that its row can say why.
+ */
 public final class AlertIncident {
 
-  /** How long an alert without a resolve lasts. A silenced alert never gets a resolve. */
+  /** How long an alert without a resolve lasts at most. A silenced alert never gets a resolve. */
   private static final Duration UNRESOLVED_DURATION = Duration.ofHours(24);
 
   /** How much later another replica of Prometheus may see the start of the same alert. */
@@ -29,18 +35,28 @@ public final class AlertIncident {
 
   private final String service;
   private final Suspects suspects;
+  private final @Nullable String whyNot;
   private final List<ServiceAlert> alerts = new ArrayList<>();
   private Instant endsAt = Instant.MIN;
   private boolean isResolved = true;
 
-  private AlertIncident(String service, Suspects suspects) {
+  private AlertIncident(String service, Suspects suspects, @Nullable String whyNot) {
     this.service = service;
+    this.whyNot = whyNot;
     this.suspects = suspects;
   }
 
-  /** Groups the alerts whose severity counts. The result does not depend on their order. */
+  /**
+   * Groups the alerts whose severity counts. The result does not depend on their order.
+   *
+   * @param nextRollout gives the time of the suspects' first rollout after a time, or {@link
+   *     Instant#MAX}. That rollout ends an alert without a resolve.
+   */
   public static List<AlertIncident> group(
-      Collection<ServiceAlert> alerts, ServiceDirectory directory) {
+      Collection<ServiceAlert> alerts,
+      ServiceDirectory directory,
+      BiFunction<Suspects, Instant, Instant> nextRollout) {
+    AlertEnvironments environments = new AlertEnvironments(directory.catalog());
     Catalog.Incidents rules = directory.catalog().incidents();
     List<ServiceAlert> sorted =
         alerts.stream()
@@ -49,20 +65,31 @@ public final class AlertIncident {
             .toList();
     Resolves resolves = new Resolves(sorted);
     Map<String, List<?>> servicesByName = new HashMap<>();
-    Map<List<?>, AlertIncident> latestByService = new HashMap<>();
+    Map<List<?>, AlertIncident> latestByGroup = new HashMap<>();
     List<AlertIncident> incidents = new ArrayList<>();
     for (ServiceAlert alert : sorted) {
       String name = rules.serviceOf(alert);
       List<?> service = servicesByName.computeIfAbsent(name, unused -> identify(name, directory));
-      AlertIncident incident = latestByService.get(service);
+      String whyNot = whyNot(alert, rules, environments);
+      List<?> group = whyNot == null ? service : List.of(service, whyNot, alert.fingerprint());
+      AlertIncident incident = latestByGroup.get(group);
       if (incident == null || alert.startedAt().isAfter(incident.endsAt)) {
-        incident = new AlertIncident(name, Suspects.ofService(name, directory));
-        latestByService.put(service, incident);
+        incident = new AlertIncident(name, Suspects.ofService(name, directory), whyNot);
+        latestByGroup.put(group, incident);
         incidents.add(incident);
       }
-      incident.add(alert, resolves.of(alert));
+      incident.add(
+          alert, resolves.of(alert), nextRollout.apply(incident.suspects, alert.startedAt()));
     }
     return incidents;
+  }
+
+  private static @Nullable String whyNot(
+      ServiceAlert alert, Catalog.Incidents rules, AlertEnvironments environments) {
+    if (!environments.of(alert).counts()) {
+      return "not production";
+    }
+    return rules.ignoredAlerts().matches(alert.label("alertname")) ? "ignored alert" : null;
   }
 
   /**
@@ -94,15 +121,16 @@ public final class AlertIncident {
         isResolved ? endsAt : null,
         endsAt,
         /* namedDeployment= */ "",
-        /* whyNot= */ null,
+        whyNot,
         first.url(),
         "incident:" + first.id());
   }
 
-  private void add(ServiceAlert alert, Optional<Instant> resolvedAt) {
+  private void add(ServiceAlert alert, Optional<Instant> resolvedAt, Instant nextRolloutAt) {
     alerts.add(alert);
     isResolved &= resolvedAt.isPresent();
-    endsAt = Timeline.max(endsAt, resolvedAt.orElse(alert.startedAt().plus(UNRESOLVED_DURATION)));
+    Instant assumedEnd = Timeline.min(nextRolloutAt, alert.startedAt().plus(UNRESOLVED_DURATION));
+    endsAt = Timeline.max(endsAt, resolvedAt.orElse(assumedEnd));
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.hookline.facts.deployment.Rollout;
 import dev.hookline.facts.deployment.Rollouts;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.row.IncidentFact;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,10 +54,7 @@ public final class Blame {
    * Records an incident with the rollout that caused it, if any, and returns the incident's row.
    */
   public IncidentFact attach(String org, IncidentCandidate incident) {
-    List<Rollouts> suspects =
-        allRollouts.stream()
-            .filter(rollouts -> incident.suspects().include(rollouts.service()))
-            .toList();
+    List<Rollouts> suspects = rolloutsOf(incident.suspects());
     List<String> suspectNames =
         suspects.stream().map(suspect -> suspect.service().name()).distinct().sorted().toList();
     Verdict verdict = judge(incident, suspects);
@@ -80,6 +78,22 @@ public final class Blame {
         cause != null,
         verdict.whyNot(),
         verdict.correction());
+  }
+
+  /** Returns the time of the suspects' first rollout after a time, or {@link Instant#MAX}. */
+  public Instant nextRollout(Suspects suspects, Instant time) {
+    Instant next = Instant.MAX;
+    for (Rollouts rollouts : rolloutsOf(suspects)) {
+      int index = Timeline.countUntil(rollouts.all(), Rollout::at, time);
+      if (index < rollouts.all().size()) {
+        next = Timeline.min(next, rollouts.all().get(index).at());
+      }
+    }
+    return next;
+  }
+
+  private List<Rollouts> rolloutsOf(Suspects suspects) {
+    return allRollouts.stream().filter(rollouts -> suspects.include(rollouts.service())).toList();
   }
 
   List<IncidentCandidate> incidentsOf(Rollout rollout) {

@@ -118,7 +118,8 @@ public record Suspects(
     return new Suspects(directory.scopeOf(key), List.of(), key, false);
   }
 
-  boolean isEmpty() {
+  /** Returns whether no service and no repository fits. */
+  public boolean isEmpty() {
     return services.isEmpty() && repository.equals(UNKNOWN);
   }
 

@@ -13,6 +13,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ServiceAlert;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -137,7 +138,10 @@ final class Routes {
       }
     }
     List<ServiceAlert> alerts = alertsIn(homes.stream().flatMap(this::objectsWithHome));
-    for (AlertIncident incident : AlertIncident.group(alerts, directory)) {
+    // A rollout may end an alert without a resolve at once, and only its home knows the rollouts.
+    for (AlertIncident incident :
+        AlertIncident.group(
+            alerts, directory, (suspects, start) -> suspects.isEmpty() ? Instant.MAX : start)) {
       String target = corrections.moves().get(incident.alerts().get(0));
       if (target != null) {
         incident.alerts().forEach(alert -> moves.put(alert, target));

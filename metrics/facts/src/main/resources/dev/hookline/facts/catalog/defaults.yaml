@@ -10,6 +10,12 @@ production:
   - "!* preview *"
   - "!* pre *"
   - "!* non *"
+  - "!* pre prod *"
+  - "!* pre prd *"
+  - "!* pre production *"
+  - "!* non prod *"
+  - "!* non prd *"
+  - "!* non production *"
   - "!* test *"
   - "!* staging *"
   - "* prod *"
@@ -52,6 +58,14 @@ incidents:
   severities: [critical, page, high, sev0, sev1, p0, p1, "!warning", "!low", "!info", "!none"]
   # Names of labels, not patterns. The first label that an alert has names its service.
   service_labels: [service, app, job, alertname]
+  # Names of labels, not patterns. The first label whose value the list production knows names an alert's environment.
+  environment_labels: [environment, env, stage, cluster, namespace]
+  # Names of the alerts that join no incident. These are about the monitoring itself.
+  ignored_alerts: [DatasourceError, DatasourceNoData, Watchdog, InfoInhibitor]
+
+# A namespace often has the name of a product. In an alert's label namespace, the defaults of production that
+# match one of these words decide nothing. Your catalog has no such key, but your own entries of production decide.
+product_words: [plan, pre, non, review]
 
 # Labels, branches and titles of the pull requests that repair production.
 # The word must come first, so "Document the hotfix process" is no hotfix.
@@ -94,6 +108,9 @@ bot_logins: [renovate, dependabot, "*-bot", "*_bot"]
 
 # These lists change no number, and are no keys of a catalog. Setup asks you about the names that they match.
 hints:
+  alerts: ["*deadman*", "*heartbeat*", "*watchdog*", "* test alert *", "*always*firing*", "alertmanager*", "prometheus*"]
+  exporters:
+    ["*kube-state-metrics*", "*exporter*", "*kubelet*", "*cadvisor*", "*blackbox*", "*prometheus*", "kubernetes-*", apiserver]
   workflows:
     ["!*lint*", "!* dry *", "!*draft*", "!* notes *", "!*cleanup*", "!* clean up *", "!* notify *",
      "!* validate *", "!* verify *", "!* smoke *",

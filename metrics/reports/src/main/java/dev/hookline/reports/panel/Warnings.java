@@ -111,10 +111,7 @@ public final class Warnings {
   /** Returns the warnings about the rows that a filter selects on a page, such as delivery. */
   static List<Warning> read(ClickHouseClient clickhouse, String page, PanelFilter filter) {
     return switch (page) {
-      case "delivery", "services" ->
-          ofDelivery(
-              ResultRow.query(clickhouse, filter.bind(DELIVERY).bind("reasons", NO_SERVICE))
-                  .get(0));
+      case "delivery", "services" -> ofDelivery(clickhouse, filter);
       case "pull-requests" -> ofReviews(ResultRow.query(clickhouse, filter.bind(REVIEWS)).get(0));
       case "issues" ->
           ofResolutions(
@@ -124,7 +121,9 @@ public final class Warnings {
     };
   }
 
-  private static List<Warning> ofDelivery(ResultRow row) {
+  private static List<Warning> ofDelivery(ClickHouseClient clickhouse, PanelFilter filter) {
+    ResultRow row =
+        ResultRow.query(clickhouse, filter.bind(DELIVERY).bind("reasons", NO_SERVICE)).get(0);
     List<Warning> warnings = new ArrayList<>();
     if (row.number("unclassified_deployments") > 0) {
       warnings.add(new Warning("All DORA metrics", environmentsText(row), "environments"));
@@ -138,6 +137,7 @@ public final class Warnings {
               .formatted(Cell.count(row.number("unmatched_incidents"), "incident"));
       warnings.add(new Warning("Change failure rate and recovery time", text, "incidents"));
     }
+    warnings.addAll(AlertWarnings.read(clickhouse, filter));
     return warnings;
   }
 
@@ -148,7 +148,7 @@ public final class Warnings {
             quoted(row.texts("environments")));
   }
 
-  private static String quoted(Collection<String> names) {
+  static String quoted(Collection<String> names) {
     return names.stream().limit(MAX_NAMES).map(name -> "“" + name + "”").collect(joining(", "))
         + (names.size() > MAX_NAMES ? " and others" : "");
   }

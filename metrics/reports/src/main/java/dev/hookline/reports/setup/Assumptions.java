@@ -1,8 +1,6 @@
 package dev.hookline.reports.setup;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PeopleVisibility;
@@ -32,10 +30,8 @@ public record Assumptions(
    */
   public static Assumptions read(
       ClickHouseClient clickhouse, PanelFilter filter, PeopleVisibility people) {
-    CatalogDocument applied =
-        CatalogDocument.read(filter.org(), StoredCatalog.document(clickhouse, filter.org()));
-    Catalog catalog = StoredCatalog.withCurrentNames(clickhouse, filter.org(), applied.catalog());
-    WordSource source = new WordSource(clickhouse, filter, catalog, applied);
+    WordSource source = WordSource.read(clickhouse, filter);
+    AlertWords alerts = new AlertWords(source);
     DeployedServices deployed = DeployedServices.read(source);
     List<AsyncQuery<WordList>> queries =
         List.of(
@@ -43,15 +39,17 @@ public record Assumptions(
             AsyncQuery.start(new WorkflowWords(source, deployed)::read),
             AsyncQuery.start(new TagWords(source, deployed)::read),
             AsyncQuery.start(new IncidentServiceWords(source, deployed)::read),
-            AsyncQuery.start(new SeverityWords(source)::read),
+            AsyncQuery.start(alerts::severities),
+            AsyncQuery.start(alerts::environments),
+            AsyncQuery.start(alerts::names),
             AsyncQuery.start(new IssueWords(source)::readTypes),
             AsyncQuery.start(new IssueWords(source)::readResolutions),
             AsyncQuery.start(new ReviewerWords(source, people)::read),
             AsyncQuery.start(new ActiveHours(source)::read));
     return new Assumptions(
         filter.toString(),
-        !applied.json().isEmpty(),
-        new CorrectionCheck(clickhouse, filter.org()).problems(catalog),
+        !source.applied().json().isEmpty(),
+        new CorrectionCheck(clickhouse, filter.org()).problems(source.catalog()),
         queries.stream()
             .map(AsyncQuery::get)
             .filter(list -> !list.words().isEmpty())

@@ -48,7 +48,11 @@ record EnvironmentWords(WordSource source) {
         count,
         "deployment",
         new Meaning(isProduction ? "Production." : "Not production.", decidedBy, false),
-        List.of(isProduction ? exclude(name) : include(name)));
+        List.of(edit(name, !isProduction)));
+  }
+
+  CatalogEdit edit(String name, boolean isProduction) {
+    return isProduction ? include(name) : exclude(name);
   }
 
   private CatalogEdit include(String name) {

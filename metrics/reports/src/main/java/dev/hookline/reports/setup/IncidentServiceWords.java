@@ -3,6 +3,7 @@ package dev.hookline.reports.setup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.NearestName;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.CatalogDefaults;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.panel.Warnings;
 import dev.hookline.reports.query.ResultRow;
@@ -24,7 +25,7 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
       SELECT multiIf(given_name != '' OR NOT startsWith(entity_id, 'issue:'), 'name', source = 'jira', 'project', 'repository') AS kind,
              if(given_name != '', given_name, replaceRegexpOne(issue_key, '[#-][0-9]+$', '')) AS name,
              count() AS incidents, maxIf(ifNull(why_not, ''), has({reasons:Array(String)}, ifNull(why_not, ''))) AS problem,
-             arraySort(groupUniqArrayArray(services)) AS fitting_services
+             arraySort(groupUniqArrayArray(services)) AS fitting_services, max(source = 'alertmanager') AS has_alerts
       FROM v_incidents
       LEFT JOIN (SELECT source, id AS incident_id, service AS given_name FROM incident_reports FINAL WHERE org = {org:String}
                  UNION ALL
@@ -32,8 +33,23 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
                  WHERE org = {org:String} AND notEmpty(components)) AS given
       USING (source, incident_id)
       WHERE org = {org:String} AND opened_at >= {from:DateTime64(3, 'UTC')} AND opened_at < {to:DateTime64(3, 'UTC')}
+        AND ifNull(why_not, '') NOT IN ('not production', 'ignored alert')
       GROUP BY kind, name HAVING problem != '' OR notEmpty(fitting_services)
       ORDER BY problem = '', incidents DESC, name LIMIT {limit:UInt32}
+      """;
+
+  /**
+   * Finds the labels that name a service in an exporter's alerts, and mislead the fewest others.
+   */
+  private static final String SERVICE_LABELS =
+      """
+      WITH arrayExists(other -> endsWith(other, concat('=', {exporter:String})), labels) AS is_of_exporter,
+           lowerUTF8(substring(label, position(label, '=') + 1)) IN (
+             SELECT lowerUTF8(arrayJoin([service, splitByChar('/', service)[-1]])) FROM v_deployments WHERE org = {org:String} AND counted) AS fits
+      SELECT splitByChar('=', label)[1] AS name FROM service_alerts FINAL ARRAY JOIN labels AS label
+      WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')}
+      GROUP BY name HAVING countIf(is_of_exporter AND (fits OR name = 'namespace')) > 0
+      ORDER BY max(is_of_exporter AND fits) DESC, countIf(is_of_exporter AND fits) - countIf(NOT is_of_exporter AND NOT fits) DESC, name LIMIT 2
       """;
 
   WordList read() {
@@ -58,6 +74,10 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
   }
 
   private Meaning meaning(ResultRow row) {
+    if (isExporter(row)) {
+      String text = "Fails no deployment: it is an exporter. Set incidents.service_labels.";
+      return new Meaning(text, DecidedBy.NOBODY, true);
+    }
     if (!row.text("problem").isEmpty()) {
       String advice =
           row.text("kind").equals("repository") ? " Label each issue with its service's name." : "";
@@ -84,7 +104,24 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
         .toList();
   }
 
+  /** An alias for an exporter would blame one service for the alerts of a whole cluster. */
+  private static boolean isExporter(ResultRow row) {
+    return row.isTrue("has_alerts")
+        && !row.text("problem").isEmpty()
+        && CatalogDefaults.EXPORTERS.matches(row.text("name"));
+  }
+
+  private CatalogEdit takeServiceFrom(String label) {
+    String effect = "If the label " + label + " names the service";
+    return source.editor().prepend(effect, "incidents", "service_labels", label);
+  }
+
   private List<CatalogEdit> edits(ResultRow row) {
+    if (isExporter(row)) {
+      return source.rows(source.bind(SERVICE_LABELS).bind("exporter", row.text("name"))).stream()
+          .map(label -> takeServiceFrom(label.text("name")))
+          .toList();
+    }
     List<String> listed = listedServices(row);
     if (!listed.isEmpty()) {
       return listed.stream()

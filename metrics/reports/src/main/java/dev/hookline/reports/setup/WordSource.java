@@ -3,6 +3,7 @@ package dev.hookline.reports.setup;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.query.ResultRow;
 import java.util.List;
@@ -17,6 +18,13 @@ record WordSource(
 
   /** Enough for ten workflows in each of 500 repositories. */
   static final int MAX_ROWS = 5_000;
+
+  static WordSource read(ClickHouseClient clickhouse, PanelFilter filter) {
+    CatalogDocument applied =
+        CatalogDocument.read(filter.org(), StoredCatalog.document(clickhouse, filter.org()));
+    Catalog catalog = StoredCatalog.withCurrentNames(clickhouse, filter.org(), applied.catalog());
+    return new WordSource(clickhouse, filter, catalog, applied);
+  }
 
   /** Binds the filter, and the parameter {@code limit}. */
   Sql bind(String query) {

@@ -129,8 +129,11 @@ class AssumptionsIT {
             text ->
                 assertThat(text).startsWith("4 deployments went to “blue”, “pr-812”, “pr-813”,"),
             text -> assertThat(text).startsWith("For 1 of 1 change (100 %)").contains("token"),
-            text -> assertThat(text).startsWith("2 incidents"));
-    assertThat(warnings("dora", "acme/tokio")).singleElement().asString().startsWith("2 incidents");
+            text -> assertThat(text).startsWith("2 incidents"),
+            text -> assertThat(text).startsWith("2 alerts had the severity “major”"));
+    assertThat(warnings("dora", "acme/tokio"))
+        .map(text -> text.substring(0, 8))
+        .containsExactly("2 incide", "2 alerts");
     assertThat(warnings("pull-request-summary", ""))
         .singleElement()
         .asString()
@@ -199,6 +202,51 @@ class AssumptionsIT {
 
     assertThat(editor.excludeLast("", "incidents", "labels", labels, "postmortem").yaml())
         .endsWith("labels: [incident, \"!postmortem\"]");
+  }
+
+  /** Each of four deployments is followed by an alert. The last alert gets no resolve. */
+  @Test
+  void theEditsForAlertsCorrectWhichDeploymentsFailed() throws IOException {
+    String inserts =
+        """
+        INSERT INTO deployment_reports (org, source, id, service, environment, status, at)
+        SELECT 'k8s', 'api', toString(number), 'orders', 'production', 'success', toDateTime('2026-03-01', 'UTC') + number * 86400 FROM numbers(1, 4);
+        INSERT INTO service_alerts (org, source, id, fingerprint, severity, labels, started_at, resolved_at)
+        SELECT 'k8s', 'alertmanager', toString(c1), toString(c1), 'critical', c2, toDateTime('2026-03-01 01:00:00', 'UTC') + c1 * 86400 AS at, if(c1 = 4, NULL, at + 60)
+        FROM values((1, ['service=orders', 'cluster=blue']), (2, ['service=orders', 'alertname=DeadMansSwitch']),
+          (3, ['job=kube-state-metrics', 'namespace=shop', 'deployment=orders']), (4, ['service=orders']));
+        INSERT INTO normalized_events (org, source, action, payload_time) SELECT 'k8s', 'alertmanager', 'truncated', toDateTime('2026-03-02', 'UTC');
+        INSERT INTO rejected_events (org, source, reason, received_at) SELECT 'k8s', 'alertmanager', 'unreadable_payload', toDateTime('2026-03-02', 'UTC');
+        """;
+    for (String insert : inserts.split(";\n", 0)) {
+      database.writer().text(insert, "TSV");
+    }
+    FactStore.updateAll(database.writer());
+    PanelFilter filter = PanelFilter.of("k8s", Instant.parse("2026-03-01T00:00:00Z"), NOW);
+    String failed =
+        "SELECT deployment_id FROM v_deployments WHERE org = 'k8s' AND failed ORDER BY 1";
+    assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("1", "2", "4");
+    assertThat(warnings("dora", filter))
+        .anyMatch(text -> text.contains("no single service fits"))
+        .anyMatch(text -> text.startsWith("1 alert had the environment “blue”"))
+        .anyMatch(text -> text.startsWith("1 alert had the name “DeadMansSwitch”"))
+        .anyMatch(text -> text.startsWith("1 incident from alerts got no resolve"))
+        .anyMatch(text -> text.startsWith("2 notifications"));
+
+    ObjectNode edited = YAML.createObjectNode();
+    for (Word word : words(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN))) {
+      if (word.doubtful()
+          && List.of("blue", "DeadMansSwitch", "kube-state-metrics").contains(word.name())) {
+        assertThat(word.edits()).noneMatch(edit -> edit.yaml().contains("aliases"));
+        YAML.readerForUpdating(edited).readValue(word.edits().get(0).yaml());
+      }
+    }
+    new SimulatedDatabase(database.writer()).applyCatalog("k8s", edited.toString());
+    FactStore.updateAll(database.writer());
+
+    assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("3", "4");
+    assertThat(warnings("dora", filter))
+        .noneMatch(text -> text.matches(".*(classifies|no single service).*"));
   }
 
   /** Each account is active for some hours from a UTC hour, on Sunday to Thursday. */
@@ -287,10 +335,12 @@ class AssumptionsIT {
   }
 
   private static List<String> warnings(String panel, String repository) {
+    return warnings(panel, filter(repository));
+  }
+
+  private static List<String> warnings(String panel, PanelFilter filter) {
     return new PanelReader(database.analyst(), PeopleVisibility.HIDDEN)
-        .panel(Panels.all().get(panel), filter(repository)).warnings().stream()
-            .map(Warning::text)
-            .toList();
+        .panel(Panels.all().get(panel), filter).warnings().stream().map(Warning::text).toList();
   }
 
   private static PanelFilter filter(String repository) {

@@ -27,8 +27,8 @@ FROM values(
     (3, 'Bug', [], 'Duplicate', 'duplicate'), (4, 'Incident', [], '', ''));
 INSERT INTO incident_reports (org, source, id, service, opened_at)
 SELECT 'acme', 'api', *, toDateTime('2026-03-03', 'UTC') FROM values(('i1', 'Storefront'), ('i2', 'shop'));
-INSERT INTO service_alerts (org, source, id, severity, labels, started_at)
-SELECT 'acme', 'alertmanager', *, ['app=acme/shop'], toDateTime('2026-03-03', 'UTC')
+INSERT INTO service_alerts (org, source, id, severity, labels, started_at, resolved_at)
+SELECT 'acme', 'alertmanager', *, ['app=acme/shop'], toDateTime('2026-03-03', 'UTC') AS at, at + 60
 FROM values(('a1', 'major'), ('a2', 'major'), ('a3', 'warning'));
 INSERT INTO accounts (org, source, kind, account_id, login)
 SELECT 'acme', 'github', 'human', * FROM values(('1', 'ada'), ('2', 'grace'), ('3', 'builder'), ('4', 'jan-bot'));

@@ -1,0 +1,68 @@
+package dev.hookline.reports.panel;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.setup.AlertWords;
+import dev.hookline.reports.setup.Word;
+import dev.hookline.reports.setup.WordList;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what could make the incidents from Alertmanager wrong, in the whole organisation. */
+final class AlertWarnings {
+  private static final String METRICS = "Change failure rate and recovery time";
+
+  private static final String COUNTS =
+      """
+      WITH (SELECT count() FROM service_alerts WHERE org = {org:String}) > 0 AS has_alerts
+      SELECT has_alerts,
+        (SELECT count() FROM v_incidents WHERE has_alerts AND org = {org:String} AND source = 'alertmanager' AND counted AND resolved_at IS NULL
+           AND opened_at >= {from:DateTime64(3, 'UTC')} AND opened_at < least({to:DateTime64(3, 'UTC')}, now64(3) - INTERVAL 1 DAY)) AS unresolved,
+        (SELECT count() FROM v_events WHERE has_alerts AND org = {org:String} AND source = 'alertmanager' AND action = 'truncated'
+           AND payload_time >= {from:DateTime64(3, 'UTC')} AND payload_time < {to:DateTime64(3, 'UTC')})
+        + (SELECT count() FROM v_rejected_events WHERE org = {org:String} AND source = 'alertmanager' AND reason = 'unreadable_payload' AND state = 'open'
+           AND received_at >= {from:DateTime64(3, 'UTC')} AND received_at < {to:DateTime64(3, 'UTC')}) AS incomplete
+      """;
+
+  private final List<Warning> warnings = new ArrayList<>();
+
+  private AlertWarnings() {}
+
+  static List<Warning> read(ClickHouseClient clickhouse, PanelFilter filter) {
+    ResultRow row = ResultRow.query(clickhouse, filter.bind(COUNTS)).get(0);
+    AlertWarnings found = new AlertWarnings();
+    if (row.isTrue("has_alerts")) {
+      AlertWords words = new AlertWords(clickhouse, filter);
+      found.add(words.severities(), "severity", "Such alerts do not count.");
+      found.add(words.environments(), "environment", "Such alerts count as production.");
+      found.add(words.names(), "name", "Such alerts count, but may be about the monitoring.");
+    }
+    found.add(
+        row.number("unresolved"),
+        "incident",
+        "from alerts got no resolve for over a day, as after a silence. The recovery time may leave out such incidents.");
+    found.add(
+        row.number("incomplete"),
+        "notification",
+        "of Alertmanager lost alerts. Set max_alerts to 0, and see 'hookline rejects'.");
+    return found.warnings;
+  }
+
+  private void add(long count, String noun, String text) {
+    if (count > 0) {
+      warnings.add(new Warning(METRICS, Cell.count(count, noun) + " " + text, ""));
+    }
+  }
+
+  private void add(WordList list, String label, String effect) {
+    List<Word> doubtful = list.words().stream().filter(Word::doubtful).toList();
+    if (!doubtful.isEmpty()) {
+      String alerts = Cell.count(doubtful.stream().mapToLong(Word::count).sum(), "alert");
+      String names = Warnings.quoted(doubtful.stream().map(Word::name).toList());
+      String text =
+          "%s had the %s %s, which nothing classifies. %s".formatted(alerts, label, names, effect);
+      warnings.add(new Warning(METRICS, text, list.id()));
+    }
+  }
+}

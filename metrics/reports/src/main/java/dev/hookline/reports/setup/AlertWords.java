@@ -1,0 +1,154 @@
+package dev.hookline.reports.setup;
+
+import static dev.hookline.facts.catalog.CatalogDefaults.MONITORING_ALERTS;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.DecidedBy;
+import dev.hookline.facts.catalog.Patterns;
+import dev.hookline.facts.deployment.AlertEnvironments;
+import dev.hookline.model.Origin;
+import dev.hookline.model.ServiceAlert;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.setup.Word.Meaning;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Lists the severities, environments and names of alerts, which decide whether an alert counts. */
+public final class AlertWords {
+
+  private static final String LABELS =
+      """
+      SELECT severity, arrayFilter(label -> has({names:Array(String)}, splitByChar('=', label)[1]), labels) AS used_labels, count() AS alerts
+      FROM service_alerts FINAL
+      WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')}
+      GROUP BY severity, used_labels ORDER BY alerts DESC, severity, used_labels LIMIT {limit:UInt32}
+      """;
+
+  private record Value(String name, boolean counts, DecidedBy decidedBy, boolean isDoubtful) {}
+
+  private final WordSource source;
+  private final List<ResultRow> rows;
+  private final Map<Value, Long> severities = new HashMap<>();
+  private final Map<Value, Long> environments = new HashMap<>();
+  private final Map<Value, Long> names = new HashMap<>();
+
+  /** Counts the words of the filter's organisation and period. */
+  public AlertWords(ClickHouseClient clickhouse, PanelFilter filter) {
+    this(WordSource.read(clickhouse, filter));
+  }
+
+  AlertWords(WordSource source) {
+    this.source = source;
+    Catalog.Incidents rules = source.catalog().incidents();
+    List<String> labels = new ArrayList<>(rules.serviceLabels());
+    labels.addAll(rules.environmentLabels());
+    rows = source.rows(source.bind(LABELS).bind("names", labels));
+    AlertEnvironments finder = new AlertEnvironments(source.catalog());
+    rows.forEach(row -> count(row, rules, finder));
+  }
+
+  /** Returns the severities. An unknown severity is doubtful. */
+  public WordList severities() {
+    String labels = String.join(", ", source.catalog().incidents().serviceLabels());
+    String about = "The first of an alert's incidents.service_labels names its service: " + labels;
+    return WordList.of(
+        "severities",
+        "Severities of alerts",
+        about,
+        words(
+            severities,
+            (name, counts) -> edit("severities", CatalogEditor.pattern(name, counts), counts)),
+        rows);
+  }
+
+  /** Returns the environments. An unknown environment is doubtful, unless it is a namespace. */
+  public WordList environments() {
+    String about = "An alert counts unless its environment is known not to be production.";
+    return WordList.of(
+        "alert-environments",
+        "Environments of alerts",
+        about,
+        words(environments, new EnvironmentWords(source)::edit),
+        rows);
+  }
+
+  /** Returns the names. An unknown name is doubtful if it seems to be about the monitoring. */
+  public WordList names() {
+    String about = "An alert about the monitoring itself should fail no deployment.";
+    return WordList.of(
+        "alert-names",
+        "Names of alerts",
+        about,
+        words(
+            names,
+            (name, counts) -> edit("ignored_alerts", CatalogEditor.pattern(name, !counts), counts)),
+        rows);
+  }
+
+  private void count(ResultRow row, Catalog.Incidents rules, AlertEnvironments finder) {
+    long alerts = row.number("alerts");
+    Patterns.Decision severity = rules.severities().decide(List.of(row.text("severity")));
+    boolean isUnknown = severity.decidedBy() == DecidedBy.NOBODY;
+    severities.merge(
+        new Value(row.text("severity"), severity.matches(), severity.decidedBy(), isUnknown),
+        alerts,
+        Long::sum);
+    if (severity.matches()) {
+      ServiceAlert alert =
+          new ServiceAlert(
+              new Origin("", "", "", 0),
+              "",
+              "",
+              "",
+              "",
+              row.texts("used_labels"),
+              Instant.EPOCH,
+              null,
+              "");
+      environments.merge(valueOf(finder.of(alert)), alerts, Long::sum);
+      names.merge(valueOf(alert.label("alertname"), rules.ignoredAlerts()), alerts, Long::sum);
+    }
+  }
+
+  /** Numbered environments, such as pr-812 and pr-813, are one word: pr-*. */
+  private static Value valueOf(AlertEnvironments.Environment environment) {
+    String name = environment.name().replaceFirst("([-_/#])[0-9]{3,}$", "$1*");
+    boolean isDoubtful =
+        environment.decidedBy() == DecidedBy.NOBODY
+            && !environment.label().equals(AlertEnvironments.NAMESPACE);
+    return new Value(name, environment.counts(), environment.decidedBy(), isDoubtful);
+  }
+
+  private static Value valueOf(String name, Patterns ignoredAlerts) {
+    Patterns.Decision ignored = ignoredAlerts.decide(List.of(name));
+    boolean isDoubtful = ignored.decidedBy() == DecidedBy.NOBODY && MONITORING_ALERTS.matches(name);
+    return new Value(name, !ignored.matches(), ignored.decidedBy(), isDoubtful);
+  }
+
+  private static List<Word> words(
+      Map<Value, Long> values, BiFunction<String, Boolean, CatalogEdit> edit) {
+    List<Word> words = new ArrayList<>();
+    for (Value value : values.keySet().stream().filter(named -> !named.name().isEmpty()).toList()) {
+      CatalogEdit opposite = edit.apply(value.name(), !value.counts());
+      List<CatalogEdit> edits =
+          value.isDoubtful()
+              ? List.of(opposite, edit.apply(value.name(), value.counts()))
+              : List.of(opposite);
+      String text = value.counts() ? "Its alerts count." : "Its alerts join no incident.";
+      Meaning meaning = new Meaning(text, value.decidedBy(), value.isDoubtful());
+      words.add(Word.of(value.name(), values.get(value), "alert", meaning, edits));
+    }
+    return words;
+  }
+
+  private CatalogEdit edit(String key, String pattern, boolean counts) {
+    String effect = counts ? "Count it as an incident" : "Mark it as no incident";
+    return source.editor().prepend(effect, "incidents", key, pattern);
+  }
+}
