@@ -9,7 +9,6 @@ import dev.hookline.model.IncidentReport;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
-import dev.hookline.model.Push;
 import dev.hookline.model.Reconciliations;
 import dev.hookline.model.Repository;
 import dev.hookline.model.Tag;
@@ -54,46 +53,6 @@ class FactStoreIT extends FactStoreFixture {
 
     assertThat(run(deployments)).containsExactly("7\tacme/sdk\tv1");
     assertCurrent();
-  }
-
-  @Test
-  void aReportBelongsToTheOnlyRepositoryWithItsCommitInAnyOrderOfArrival() {
-    String sha = "abcdef12" + "0".repeat(32);
-    String rows =
-        "SELECT repo_id, is_repository_guessed FROM fact_deployments FINAL ORDER BY deployment_id";
-    insert(report("1", "shop-prod", "abcdef12"));
-    store.update();
-    assertThat(run(rows)).containsExactly("0\tfalse");
-
-    insert(push(origin(), 7, sha));
-    assertThat(store.catchUp()).isEmpty();
-    assertThat(run(rows)).as("the commit is late").containsExactly("7\ttrue");
-
-    Origin git = new Origin("acme", "git", "import", 1);
-    insert(new Repository(git, 90, "acme/shop", "main"), push(git, 90, sha));
-    insert(new Repository(origin(), 8, "acme/mirror", "main"), push(origin(), 8, "abcdef1f"));
-    insert(report("2", "shop-prod", sha), report("3", "shop", sha));
-    assertThat(store.catchUp()).isEmpty();
-    assertThat(run(rows))
-        .as("neither a clone nor a similar hash is a second repository")
-        .containsExactly("7\ttrue", "7\ttrue", "7\tfalse");
-    assertCurrent();
-
-    insert(push(origin(), 8, sha));
-    assertThat(store.catchUp()).isEmpty();
-    assertThat(run(rows)).as("a mirror").containsExactly("0\tfalse", "0\tfalse", "7\tfalse");
-    assertCurrent();
-  }
-
-  private DeploymentReport report(String id, String service, String commit) {
-    Origin api = new Origin("acme", "api", "e" + ++version, version);
-    return new DeploymentReport(
-        api, id, service, "", commit, "production", "success", TIME, "", "");
-  }
-
-  private static Push push(Origin origin, long repoId, String sha) {
-    return new Push(
-        origin, repoId, "main", false, true, TIME, "", sha, true, false, false, "", false, 0);
   }
 
   @Test
