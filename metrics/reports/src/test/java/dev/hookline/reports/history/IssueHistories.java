@@ -85,7 +85,7 @@ final class IssueHistories {
           story.transition(h.ada, at("2 15:00"), JiraStatus.IN_PROGRESS);
           story.transition(h.ada, at("2 17:00"), JiraStatus.DONE);
           h.expectPanel(
-              "time-in-status", "status, median_seconds", "To Do 18000", "In Progress 10800");
+              "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 18000");
           h.expectExplanation("time-in-status", "value, why_not = ''", "10800 1", "18000 1");
           h.expectExplanation("issue-cycle-time", "value, why_not = ''", "10800 1");
         });
