@@ -36,7 +36,7 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
     ),
     caption,
     table?.warnings?.length > 0 && warningsView(table.warnings, link),
-    table && noteViews(table),
+    table && panel.name !== "teams" && noteViews(table),
   );
   card.classList.toggle("wide", isWide(panel, shown));
   if (!shown) {
@@ -50,6 +50,9 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   } else if (panel.chart === "table") {
     const reversed = shown.columns[0].name === "period_start";
     card.append(folded(tableView({ ...shown, reversed }, panel.title)), metricLegend(shown) || "");
+    if (panel.name === "teams") {
+      card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));
+    }
   } else {
     const views =
       panel.chart === "stacked-rows"

@@ -233,6 +233,7 @@ class ReadingViewsIT {
             Map.entry("team", "'core'"),
             Map.entry("service", "''"),
             Map.entry("each", "'team'"),
+            Map.entry("role", "'reviewer'"),
             Map.entry("before", "'2026-02-22 18:30:00'"),
             Map.entry("period", "'week'"),
             Map.entry("tz", "'Asia/Kolkata'"),
@@ -260,7 +261,8 @@ class ReadingViewsIT {
               words
                   .get(0)
                   .matches(
-                      "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs|silent_clones)"));
+                      "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs|silent_clones"
+                          + "|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
     }
   }
 }

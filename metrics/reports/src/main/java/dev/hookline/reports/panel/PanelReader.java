@@ -65,6 +65,10 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
     if (isDoraTable) {
       String kind = result.at("/meta/0/name").asText();
       table = new DoraTable(kind, filter, now).table(data, new Verdicts(clickhouse, filter, kind));
+      if (kind.equals("team")) {
+        List<String> notes = new SourceWarnings(clickhouse, filter).teamNotes();
+        table = new ResultTable(table.columns(), table.rows(), notes);
+      }
     } else if (panel.name().equals("dora")) {
       table = DoraSummary.of(data, filter, now).table(Verdicts.ofFilter(clickhouse, filter));
     } else if (panel.chart() == Panel.Chart.VALUE) {

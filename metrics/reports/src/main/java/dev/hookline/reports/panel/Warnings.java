@@ -42,6 +42,8 @@ public final class Warnings {
   }
 
   private static final int MAX_NAMES = 3;
+  private static final String TOKEN =
+      " For GitHub, an App or a token lets Hookline fetch the real history (docs/connect/import.md).";
 
   /**
    * A deployment outside production may have no team, so the repositories of a team stand for the
@@ -65,7 +67,9 @@ public final class Warnings {
                  AND ({team:String} = '' OR repo_id IN (
                    SELECT repo_id FROM fact_changes FINAL WHERE {team:String} != '' AND org = {org:String} AND has(if(empty(teams), ['no team'], teams), {team:String})))
                GROUP BY name)) AS deployments,
-        (SELECT count() AS changes, countIf(link_method = 'time') AS guessed_changes
+        (SELECT count() AS changes, countIf(link_method = 'time') AS guessed_changes,
+                countIf(link_method = 'time' AND source = 'github' AND (service, deployment_id) NOT IN (
+                  SELECT service, deployment_id FROM fact_deployments WHERE may_have_guesses AND org = {org:String} AND sha IS NULL)) AS fetchable_changes
          FROM internal_dora_changes(org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
                                     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
          WHERE may_have_guesses AND counted AND lead_seconds IS NOT NULL) AS changes,
@@ -112,7 +116,7 @@ public final class Warnings {
   static List<Warning> read(ClickHouseClient clickhouse, String page, PanelFilter filter) {
     return switch (page) {
       case "delivery", "services" -> ofDelivery(clickhouse, filter);
-      case "pull-requests" -> ofReviews(ResultRow.query(clickhouse, filter.bind(REVIEWS)).get(0));
+      case "pull-requests" -> ofReviews(clickhouse, filter);
       case "issues" ->
           ofResolutions(
               ResultRow.query(clickhouse, filter.bind(RESOLUTIONS)),
@@ -124,12 +128,16 @@ public final class Warnings {
   private static List<Warning> ofDelivery(ClickHouseClient clickhouse, PanelFilter filter) {
     ResultRow row =
         ResultRow.query(clickhouse, filter.bind(DELIVERY).bind("reasons", NO_SERVICE)).get(0);
-    List<Warning> warnings = new ArrayList<>();
+    List<Warning> warnings = new ArrayList<>(new SourceWarnings(clickhouse, filter).ofDelivery());
     if (row.number("unclassified_deployments") > 0) {
       warnings.add(new Warning("All DORA metrics", environmentsText(row), "environments"));
     }
     if (row.number("guessed_changes") > 0) {
-      warnings.add(new Warning("Lead time", guessesText(row), ""));
+      // No token helps if the deployed commits are another repository's.
+      boolean tokenHelps =
+          row.number("fetchable_changes") > 0
+              && warnings.stream().noneMatch(other -> other.setupList().equals("repositories"));
+      warnings.add(new Warning("Lead time", guessesText(row) + (tokenHelps ? TOKEN : ""), ""));
     }
     if (row.number("unmatched_incidents") > 0) {
       String text =
@@ -176,23 +184,24 @@ public final class Warnings {
   private static String guessesText(ResultRow row) {
     double guessed = (double) row.number("guessed_changes");
     long changes = row.number("changes");
-    return ("For %s of %s (%s), the link to the deployment rests on a guess. For GitHub, an App"
-            + " or a token lets Hookline fetch the real history (docs/connect/import.md).")
+    return "For %s of %s (%s), the link to the deployment rests on a guess."
         .formatted(
             Numbers.count(guessed),
             Cell.count(changes, "change"),
             Cell.number(guessed / changes, ColumnUnit.SHARE));
   }
 
-  private static List<Warning> ofReviews(ResultRow row) {
-    if (row.number("reviews") == 0) {
-      return List.of();
+  private static List<Warning> ofReviews(ClickHouseClient clickhouse, PanelFilter filter) {
+    ResultRow row = ResultRow.query(clickhouse, filter.bind(REVIEWS)).get(0);
+    List<Warning> warnings = new ArrayList<>(new SourceWarnings(clickhouse, filter).ofReviews());
+    if (row.number("reviews") > 0) {
+      String text =
+          "Reviews by outsiders do not count, which leaves out %s by %s."
+              .formatted(
+                  Cell.count(row.number("reviews"), "review"),
+                  Cell.count(row.number("accounts"), "account"));
+      warnings.add(new Warning("Review times", text, "reviewers"));
     }
-    String text =
-        "Reviews by outsiders do not count, which leaves out %s by %s."
-            .formatted(
-                Cell.count(row.number("reviews"), "review"),
-                Cell.count(row.number("accounts"), "account"));
-    return List.of(new Warning("Review times", text, "reviewers"));
+    return warnings;
   }
 }

@@ -33,6 +33,7 @@ public record Assumptions(
     WordSource source = WordSource.read(clickhouse, filter);
     AlertWords alerts = new AlertWords(source);
     DeployedServices deployed = DeployedServices.read(source);
+    GuessWords guesses = new GuessWords(source, people);
     List<AsyncQuery<WordList>> queries =
         List.of(
             AsyncQuery.start(new EnvironmentWords(source)::read),
@@ -45,6 +46,10 @@ public record Assumptions(
             AsyncQuery.start(new IssueWords(source)::readTypes),
             AsyncQuery.start(new IssueWords(source)::readResolutions),
             AsyncQuery.start(new ReviewerWords(source, people)::read),
+            AsyncQuery.start(guesses::readRobots),
+            AsyncQuery.start(guesses::readRepositories),
+            AsyncQuery.start(guesses::readPushes),
+            AsyncQuery.start(guesses::readOwners),
             AsyncQuery.start(new ActiveHours(source)::read));
     return new Assumptions(
         filter.toString(),

@@ -45,9 +45,7 @@ record ReviewerWords(WordSource source, PeopleVisibility people) {
         "reviewers",
         "Accounts whose reviews do not count",
         "Review times count only the reviews and comments of humans who belong to the project."
-            + (people == PeopleVisibility.VISIBLE
-                ? ""
-                : " This page hides people; 'hookline catalog suggest' names the accounts."),
+            + people.setupHint(),
         rows.stream().map(this::word).toList(),
         rows);
   }

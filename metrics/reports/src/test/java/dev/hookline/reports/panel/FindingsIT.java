@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
+import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;
+import dev.hookline.reports.setup.WordList;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.AcmeHistory;
@@ -74,6 +76,10 @@ class FindingsIT {
               finding ->
                   finding.matches("(payments|finance) .*|warehouse . shift . deployment-f.*"));
     }
+    PanelFilter filter = PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY);
+    assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
+        .extracting(WordList::id)
+        .doesNotContain("robots", "repositories", "pushes", "owners");
   }
 
   @Test

@@ -1,0 +1,110 @@
+package dev.hookline.reports.setup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.DecidedBy;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.ColumnUnit;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.setup.Word.Meaning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** Lists the accounts, services and repositories whose numbers rest on a guess. */
+record GuessWords(WordSource source, PeopleVisibility people) {
+  private static final String PERIOD =
+      "org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}";
+  private static final String ALL = PERIOD + ", repo_id = 0, team = '', service = ''";
+
+  WordList readRobots() {
+    String query =
+        """
+        SELECT *, 'change' AS noun FROM internal_robots(role = 'author', %1$s) UNION ALL
+        SELECT *, 'first review' AS noun FROM internal_robots(role = 'reviewer', %1$s)""";
+    String about = "They count as humans, and shorten the lead time or the wait for a review.";
+    String title = "Accounts that behave like robots";
+    return list("robots", title, about + people.setupHint(), query.formatted(ALL), this::robot);
+  }
+
+  private Word robot(ResultRow row) {
+    String text =
+        "Its median time is %s, and that of the others is %s."
+            .formatted(
+                Cell.number((double) row.number("median_seconds"), ColumnUnit.SECONDS),
+                Cell.number((double) row.number("others_median_seconds"), ColumnUnit.SECONDS));
+    Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
+    if (people == PeopleVisibility.HIDDEN) {
+      return Word.of("1 account", row.number("total"), row.text("noun"), meaning, List.of());
+    }
+    String account = row.text("account");
+    String person = account.substring(account.indexOf(':') + 1);
+    List<CatalogEdit> edits =
+        List.of(
+            source.editor().prepend("If it is a bot", "bots", account),
+            source.editor().prepend("If it is a person", "people", person, account));
+    return Word.of(account, row.number("total"), row.text("noun"), meaning, edits);
+  }
+
+  WordList readRepositories() {
+    String query = "SELECT * EXCEPT fitting FROM internal_manifest_paths(%s)".formatted(PERIOD);
+    String about = "A deployment needs the repository of its code. Replace any word in capitals.";
+    return list("repositories", "Repositories of reported services", about, query, this::reported);
+  }
+
+  private Word reported(ResultRow row) {
+    String service = row.text("service");
+    String holder = row.text("manifests");
+    String text = "Its commits seem to be those of manifests. Connect their repository too.";
+    List<CatalogEdit> edits = new ArrayList<>();
+    if (row.isTrue("may_hold_code")) {
+      ObjectNode code = source.editor().service(service).put("repository", holder);
+      edits.add(source.editor().set("If " + holder + " has its code", "services", service, code));
+      text = "Its commits are in " + holder + ", which may hold its code or its manifests.";
+    }
+    ObjectNode entry = source.editor().service(service);
+    if (!entry.has("deployed_from")) {
+      entry.put("repository", row.text("code"));
+      ObjectNode manifests = entry.putObject("deployed_from").put("repository", holder);
+      manifests.put("path", row.text("directory"));
+      String effect = "If " + holder + " has its manifests";
+      edits.add(source.editor().set(effect, "services", service, entry));
+    }
+    Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
+    return Word.of(service, row.number("deployments"), "deployment", meaning, edits);
+  }
+
+  WordList readPushes() {
+    String query = "SELECT * FROM internal_truncated_changes(%s)".formatted(ALL);
+    String about =
+        "Gitea lists only five commits of a push. To fetch the others for the last 7 days, set"
+            + " HOOKLINE_GITEA_TOKEN, and run 'hookline connect gitea ORG --server URL'.";
+    Meaning meaning = new Meaning("The lead time may be too short.", DecidedBy.PROVIDER, true);
+    Function<ResultRow, Word> word =
+        row -> Word.of(row.text("repo_name"), row.number("changes"), "change", meaning, List.of());
+    return list("pushes", "Changes that lack commits", about, query, word);
+  }
+
+  WordList readOwners() {
+    String query = "SELECT * FROM internal_mixed_deployments(%s)".formatted(ALL);
+    String about = "If a service has a team, all its deployments count for that team.";
+    return list("owners", "Deployments with changes of several teams", about, query, this::shared);
+  }
+
+  private Word shared(ResultRow row) {
+    String service = row.text("service");
+    String team = row.text("usual_team");
+    ObjectNode entry = source.editor().service(service);
+    entry.put("repository", row.text("repository")).put("team", team);
+    CatalogEdit edit = source.editor().set("If " + team + " owns it", "services", service, entry);
+    Meaning meaning =
+        new Meaning("Each counts for the team with most changes.", DecidedBy.DEFAULT, false);
+    return Word.of(service, row.number("deployments"), "deployment", meaning, List.of(edit));
+  }
+
+  private WordList list(
+      String id, String title, String about, String query, Function<ResultRow, Word> word) {
+    List<ResultRow> rows = source.rows(source.bind(query + " LIMIT {limit:UInt32}"));
+    return WordList.of(id, title, about, rows.stream().map(word).toList(), rows);
+  }
+}
