@@ -83,7 +83,7 @@ public final class Worker implements AutoCloseable {
     HttpServers.start(server, "listen");
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
-      start("large-facts", () -> facts.get()::updateLarge, LARGE_FACTS_INTERVAL);
+      start("large-facts", () -> new LargeFactsTask(facts.get()), LARGE_FACTS_INTERVAL);
       start(
           "findings", () -> new FindingStore(config.requireWriter())::updateDue, FINDINGS_INTERVAL);
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -42,6 +43,11 @@ final class Backlog {
       return new Task(scope, since, ChangedIds.NONE, /* isRerouted= */ true, /* isUrgent= */ true);
     }
 
+    /** Returns whether it is a daily check. No insert waits for a check. */
+    boolean isCheck() {
+      return since.equals(Instant.MAX) && !isUrgent;
+    }
+
     Task plus(Task other) {
       return new Task(
           scope,
@@ -60,11 +66,15 @@ final class Backlog {
   private final Set<Scope> retried = new HashSet<>();
   private final Set<Scope> failed = new HashSet<>();
   private final Set<Scope> regrouped = new HashSet<>();
+  private final Map<Scope, Long> checkAt = new LinkedHashMap<>();
+  private final Duration checkDelay;
+  private boolean mayCheck;
   private int maxFailedScopes = 1;
   private boolean prefersUrgent = true;
 
   /** Takes the cost of a task, as a number of objects to read. */
-  Backlog(ToLongFunction<Task> cost, LongSupplier nanoTime) {
+  Backlog(ToLongFunction<Task> cost, Duration checkDelay, LongSupplier nanoTime) {
+    this.checkDelay = checkDelay;
     this.cost = cost;
     this.nanoTime = nanoTime;
   }
@@ -84,12 +94,26 @@ final class Backlog {
     regrouped.addAll(regroupedScopes);
   }
 
+  /** Asks for a check of a scope that was updated in memory, unless a check is planned. */
+  synchronized void scheduleCheck(Scope scope) {
+    checkAt.putIfAbsent(scope, nanoTime.getAsLong() + checkDelay.toNanos());
+  }
+
   /**
    * Takes a batch of small scopes. With {@code large}, it takes one large scope or some failed
    * scopes. Each scope ends with {@link #done}, {@link #retryAlone} or {@link #fail}. Urgent scopes
-   * and the oldest scopes take turns.
+   * and the oldest scopes take turns. So do large scopes and the checks that are due.
    */
   synchronized List<Task> take(boolean large) {
+    if (large) {
+      mayCheck = !mayCheck;
+      Optional<Scope> due = mayCheck ? nextCheck() : Optional.empty();
+      if (due.isPresent()) {
+        checkAt.remove(due.get());
+        running.put(due.get(), Task.whole(due.get(), Instant.MAX));
+        return List.of(running.get(due.get()));
+      }
+    }
     List<Task> batch = nextBatch(large);
     if (batch.stream().anyMatch(this::hasFailed)) {
       maxFailedScopes = Math.min(2 * maxFailedScopes, MAX_BATCH_SCOPES);
@@ -151,6 +175,13 @@ final class Backlog {
   private void putBack(Scope scope, Duration delay) {
     add(Task.whole(scope, running.get(scope).since()));
     done(scope, delay.toNanos());
+  }
+
+  private Optional<Scope> nextCheck() {
+    return checkAt.keySet().stream()
+        .takeWhile(scope -> nanoTime.getAsLong() - checkAt.get(scope) >= 0)
+        .filter(scope -> !running.containsKey(scope) && !regrouped.contains(scope))
+        .findFirst();
   }
 
   private List<Task> nextBatch(boolean large) {

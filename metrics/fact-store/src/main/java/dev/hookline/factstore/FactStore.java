@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,19 +41,21 @@ public final class FactStore {
    *
    * @param heapBytes for the cache and the running computations
    * @param incrementalFrom the number of objects from which an event no longer reads a whole scope
+   * @param checkDelay from an update in memory until the scope is computed from nothing
    */
-  record Limits(long heapBytes, long incrementalFrom) {
-    static final Limits DEFAULT = new Limits(Runtime.getRuntime().maxMemory() / 10 * 7, 5_000);
+  record Limits(long heapBytes, long incrementalFrom, Duration checkDelay) {
+    static final Limits DEFAULT =
+        new Limits(Runtime.getRuntime().maxMemory() / 10 * 7, 5_000, Duration.ofDays(1));
   }
 
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final Duration IDLE_PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
+  final ScopeCache cache;
   private final ClickHouseClient clickHouse;
   private final Limits limits;
   private final Consumer<String> beforeStep;
   private final InsertLog log;
-  private final ScopeCache cache;
   private final Map<String, Organisation> organisations = new ConcurrentSkipListMap<>();
   private final Map<Scope, String> errors = new ConcurrentHashMap<>();
   private final AtomicBoolean hasWorked = new AtomicBoolean(true);
@@ -167,6 +170,14 @@ public final class FactStore {
     return errors.size();
   }
 
+  /** Returns the last scope of each organisation that the daily check corrected. Thread-safe. */
+  public List<Scope> staleScopes() {
+    return organisations.values().stream()
+        .map(org -> org.lastStaleScope)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
   /** Updates all changed scopes at once, and returns why some failed. */
   Map<Scope, String> catchUp() {
     poll();
@@ -205,9 +216,7 @@ public final class FactStore {
 
   private Organisation organisation(String org) {
     return organisations.computeIfAbsent(
-        org,
-        name ->
-            new Organisation(clickHouse, name, cache, limits.incrementalFrom(), position.time()));
+        org, name -> new Organisation(clickHouse, name, cache, limits, position.time()));
   }
 
   /** Returns false if no batch was ready. */

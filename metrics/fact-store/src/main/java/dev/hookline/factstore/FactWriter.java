@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 /** Inserts the rows of one update, between two marks for each scope in {@code fact_scopes}. */
 final class FactWriter implements Consumer<StoredRows.Write> {
 
-  private static final int MAX_BUFFERED_BYTES = 16 << 20;
+  /** A buffer takes up to three times its size while it grows, or is inserted. */
+  private static final long MAX_BUFFERED_BYTES =
+      Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 50);
 
   private final BiConsumer<String, byte[]> insert;
   private final ScopeMarks marks;

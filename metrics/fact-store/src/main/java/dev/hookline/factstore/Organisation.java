@@ -38,7 +38,10 @@ final class Organisation {
   /** Computing an object in memory costs about this many times less than reading it. */
   private static final int CACHED_SPEEDUP = 5;
 
-  final Backlog backlog = new Backlog(this::cost, System::nanoTime);
+  final Backlog backlog;
+
+  /** The last scope whose facts the daily check had to correct. */
+  volatile @Nullable Scope lastStaleScope;
 
   /** The categories of each scope of issues, from its last full computation. */
   final Map<Scope, StatusCategories> statusCategories = new ConcurrentHashMap<>();
@@ -77,13 +80,14 @@ final class Organisation {
       ClickHouseClient clickHouse,
       String org,
       ScopeCache cache,
-      long incrementalFrom,
+      FactStore.Limits limits,
       Instant since) {
     this.plannedUntil = since;
     this.clickHouse = clickHouse;
     this.org = org;
     this.cache = cache;
-    this.incrementalFrom = incrementalFrom;
+    this.incrementalFrom = limits.incrementalFrom();
+    this.backlog = new Backlog(this::cost, limits.checkDelay(), System::nanoTime);
     this.context = new Context(Catalog.DEFAULT, new ScopeRouter(org, Catalog.DEFAULT), null);
     sizes.put(new Scope(org, Scope.TEAMS), 0L);
   }

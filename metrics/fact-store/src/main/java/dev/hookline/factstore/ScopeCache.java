@@ -1,5 +1,6 @@
 package dev.hookline.factstore;
 
+import dev.hookline.facts.row.FactSink;
 import dev.hookline.facts.scope.DeliveryScope;
 import dev.hookline.facts.scope.RepositoryKey;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ final class ScopeCache {
    * What an update leaves for the next update.
    *
    * @param workflows the deploying workflows of each repository whose objects it has
+   * @param bytesPerObject without the links and rows, whose number depends on the services
    */
   record Entry(
       Map<RepositoryKey, List<String>> workflows,
@@ -26,7 +28,16 @@ final class ScopeCache {
       StoredRows rows,
       long bytesPerObject) {
     long bytes() {
-      return bytesPerObject * objects.size();
+      return bytesPerObject * objects.size() + rows.bytes();
+    }
+
+    Entry with(DeliveryScope snapshot) {
+      return new Entry(workflows, objects, snapshot, rows, bytesPerObject);
+    }
+
+    void computeFromNothing(FactSink facts) {
+      rows.retractAll();
+      computed.compute(objects.all(), facts);
     }
   }
 
@@ -59,9 +70,9 @@ final class ScopeCache {
       }
     }
 
-    /** Takes over the bytes of a cache entry. They do not count against the limit. */
+    /** Takes over the bytes of a cache entry. They count only against the whole heap. */
     void takeOver(long cachedBytes) {
-      limit += cachedBytes;
+      limit = Math.min(maxBytes, limit + cachedBytes);
       accept(cachedBytes);
     }
 

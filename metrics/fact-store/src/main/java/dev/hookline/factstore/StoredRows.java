@@ -47,6 +47,8 @@ final class StoredRows implements FactSink {
       this.keyHash = keyHash;
       this.slot = slot;
       nextWithKey = tables.get(table).put(keyHash, this);
+      rowBytes += ROW_BYTES;
+      heap.accept(ROW_BYTES);
     }
 
     long id() {
@@ -69,8 +71,12 @@ final class StoredRows implements FactSink {
   private long version;
   private long pendingChecksum;
   private long checksum;
+  private LongConsumer heap;
+  private long rowBytes;
+  private long ruleBytes;
 
-  private StoredRows(Scope scope) {
+  private StoredRows(Scope scope, LongConsumer heap) {
+    this.heap = heap;
     this.scope = scope;
     FactTable.ALL.forEach(table -> tables.put(table, new HashMap<>()));
   }
@@ -87,15 +93,15 @@ final class StoredRows implements FactSink {
       Sql part,
       LongConsumer heap) {
     Map<Scope, StoredRows> byScope = new HashMap<>();
-    scopes.forEach(scope -> byScope.put(scope, new StoredRows(scope)));
+    scopes.forEach(scope -> byScope.put(scope, new StoredRows(scope, heap)));
     for (FactTable table : FactTable.ALL) {
       if (tablesWithRows.contains(table.name())) {
         clickHouse.binaryRows(
             select(table, ScopeMarks.condition(scopes), part),
-            in -> {
-              heap.accept(ROW_BYTES);
-              byScope.get(new Scope(scopes.get(0).org(), RowBinary.readString(in))).load(table, in);
-            });
+            in ->
+                byScope
+                    .get(new Scope(scopes.get(0).org(), RowBinary.readString(in)))
+                    .load(table, in));
       }
     }
     return byScope;
@@ -134,11 +140,23 @@ final class StoredRows implements FactSink {
     return checksum;
   }
 
+  /** Returns the estimated heap of the rows, and of what their rules have reserved. */
+  long bytes() {
+    return rowBytes + ruleBytes;
+  }
+
+  @Override
+  public void reserve(long bytes) {
+    ruleBytes += bytes;
+    heap.accept(bytes);
+  }
+
   /**
    * Runs the rules, and passes on the rows that make the tables equal to their result. If the rules
    * throw, only {@link #checksum} stays valid.
    */
-  void compare(Rules rules, long newVersion, Consumer<Write> newWrites) {
+  void compare(Rules rules, long newVersion, Consumer<Write> newWrites, LongConsumer newHeap) {
+    heap = newHeap;
     version = newVersion;
     writes = newWrites;
     rules.compute(this);
@@ -149,6 +167,7 @@ final class StoredRows implements FactSink {
 
   /** Retracts all facts, before the rules start from nothing. */
   void retractAll() {
+    reserve(-ruleBytes);
     for (Map<Long, Row> rows : tables.values()) {
       for (Row first : rows.values()) {
         for (Row row = first; row != null; row = row.nextWithKey) {
@@ -203,8 +222,9 @@ final class StoredRows implements FactSink {
             scope, row.table, row.id(), row.table.tombstone(scope.org()), /* isDeleted= */ true));
     pendingChecksum -= row.id() ^ row.version;
     row.hash = 0;
-    if (row.nextWithKey == null) {
-      tables.get(row.table).remove(row.keyHash, row);
+    if (row.nextWithKey == null && tables.get(row.table).remove(row.keyHash, row)) {
+      rowBytes -= ROW_BYTES;
+      heap.accept(-ROW_BYTES);
     }
   }
 

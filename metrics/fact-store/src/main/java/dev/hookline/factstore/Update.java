@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +41,10 @@ final class Update {
           Scope.ISSUES, Set.of("fact_issues", "fact_issue_transitions"));
 
   private final Map<Scope, Mark> results = new HashMap<>();
+
+  /** The checksums of the scopes that ran out of heap after they may have written rows. */
+  private final Map<Scope, Long> abortedChecksums = new HashMap<>();
+
   private final ClickHouseClient clickHouse;
   private final Organisation organisation;
   private final Organisation.Context context;
@@ -78,6 +83,10 @@ final class Update {
     List<Scope> whole = new ArrayList<>();
     for (Task task : tasks) {
       Scope scope = task.scope();
+      if (task.isCheck() && environment.cache().contains(scope)) {
+        withHeap(List.of(scope), heap -> check(scope, heap));
+        continue;
+      }
       if (!environment.isAudit() && !(task.ids().isComplete() && isWorthCaching(task))) {
         environment.cache().remove(scope);
       }
@@ -121,7 +130,7 @@ final class Update {
     Map<Scope, StoredRows> stored =
         StoredRows.read(clickHouse, scopes, marks.tablesWithRows(), Conditions.ALL, heap);
     for (Scope scope : scopes) {
-      compare(scope, rules.getOrDefault(scope, Rules.NONE), stored.remove(scope), 0);
+      compare(scope, rules.getOrDefault(scope, Rules.NONE), stored.remove(scope), 0, heap);
       // Delivery rules keep their whole computation. Free it before the next scope.
       rules.remove(scope);
     }
@@ -172,48 +181,84 @@ final class Update {
     return rules;
   }
 
-  /** Reads only the changed objects, and compares with the hashes that the last update left. */
+  /** Continues the scope's computation in memory, or else starts one. */
   private void updateCached(Task task, Reservation heap) {
-    Scope scope = task.scope();
-    DeliveryScope snapshot = context.router().scope(scope.key());
-    Map<RepositoryKey, List<String>> workflows = new HashMap<>();
-    snapshot
-        .repositories()
-        .forEach(key -> workflows.put(key, context.router().deployingWorkflows(key)));
-    ScopeCache.Entry cached = environment.cache().remove(scope);
-    cached = cached != null && cached.workflows().equals(workflows) ? cached : null;
-    boolean isValid = cached != null;
-    ChangedIds ids = isValid ? task.ids() : ChangedIds.ALL;
-    ObjectCache objects = isValid ? cached.objects() : new ObjectCache();
-    heap.takeOver(isValid ? cached.bytes() : 0);
-    if (isValid) {
-      environment.beforeScope().accept("part of " + scope.kind());
+    DeliveryScope snapshot = context.router().scope(task.scope().key());
+    ScopeCache.Entry cached = takeIfValid(task.scope(), snapshot);
+    if (cached == null) {
+      startCached(task.scope(), snapshot, heap);
+    } else {
+      continueCached(task, snapshot, cached, heap);
     }
-    ObjectCache.Delta delta = refresh(objects, scope, snapshot, ids, heap);
-    StoredRows rows = isValid ? cached.rows() : readRows(scope, Conditions.ALL, heap);
-    DeliveryScope earlier = isValid ? cached.computed() : null;
-    boolean isUnchanged = earlier != null && delta.isEmpty() && !task.isRerouted();
+  }
+
+  /** An entry lacks objects if other workflows deploy now. */
+  private ScopeCache.@Nullable Entry takeIfValid(Scope scope, DeliveryScope snapshot) {
+    ScopeCache.Entry cached = environment.cache().remove(scope);
+    return cached != null && cached.workflows().equals(workflowsOf(snapshot)) ? cached : null;
+  }
+
+  private void startCached(Scope scope, DeliveryScope snapshot, Reservation heap) {
+    ObjectCache objects = new ObjectCache();
+    refresh(objects, scope, snapshot, ChangedIds.ALL, heap);
+    long bytesPerObject = heap.bytes() / Math.max(1, objects.size());
+    StoredRows rows = readRows(scope, Conditions.ALL, heap);
+    ScopeCache.Entry entry =
+        new ScopeCache.Entry(workflowsOf(snapshot), objects, snapshot, rows, bytesPerObject);
+    computeAndKeep(scope, entry, entry::computeFromNothing, heap);
+  }
+
+  /** Reads only the changed objects, and compares with the hashes that the last update left. */
+  private void continueCached(
+      Task task, DeliveryScope snapshot, ScopeCache.Entry cached, Reservation heap) {
+    Scope scope = task.scope();
+    heap.takeOver(cached.bytes());
+    environment.beforeScope().accept("part of " + scope.kind());
+    ObjectCache.Delta delta = refresh(cached.objects(), scope, snapshot, task.ids(), heap);
+    if (delta.isEmpty() && !task.isRerouted()) {
+      results.put(scope, Mark.written(cached.rows().checksum()));
+      keep(scope, cached, heap);
+      return;
+    }
+    ScopeCache.Entry entry = cached.with(snapshot);
     Rules rules =
         facts -> {
-          if (earlier == null || !snapshot.update(earlier, delta.removed(), delta.added())) {
-            rows.retractAll();
-            snapshot.compute(objects.all(), facts);
+          if (!snapshot.update(cached.computed(), delta.removed(), delta.added())) {
+            entry.computeFromNothing(facts);
           }
         };
-    if (isUnchanged) {
-      results.put(scope, Mark.written(rows.checksum()));
-    } else {
-      compare(scope, deliver(scope, snapshot, rules), rows, 0);
+    computeAndKeep(scope, entry, rules, heap);
+    organisation.backlog.scheduleCheck(scope);
+  }
+
+  /** Computes the objects of the last update from nothing, so no new event causes a difference. */
+  private void check(Scope scope, Reservation heap) {
+    ScopeCache.Entry entry = environment.cache().remove(scope);
+    if (entry != null) {
+      long checksum = entry.rows().checksum();
+      heap.takeOver(entry.bytes());
+      computeAndKeep(scope, entry, entry::computeFromNothing, heap);
+      if (entry.rows().checksum() != checksum) {
+        organisation.lastStaleScope = scope;
+      }
     }
-    DeliveryScope computed = isUnchanged ? earlier : snapshot;
-    long bytesPerObject =
-        isValid ? cached.bytesPerObject() : heap.bytes() / Math.max(1, objects.size());
+  }
+
+  private void computeAndKeep(Scope scope, ScopeCache.Entry entry, Rules rules, Reservation heap) {
+    compare(scope, deliver(scope, entry.computed(), rules), entry.rows(), 0, heap);
+    keep(scope, entry, heap);
+  }
+
+  private void keep(Scope scope, ScopeCache.Entry entry, Reservation heap) {
     heap.close();
     if (results.get(scope).isWritten()) {
-      environment
-          .cache()
-          .put(scope, new ScopeCache.Entry(workflows, objects, computed, rows, bytesPerObject));
+      environment.cache().put(scope, entry);
     }
+  }
+
+  private Map<RepositoryKey, List<String>> workflowsOf(DeliveryScope snapshot) {
+    return snapshot.repositories().stream()
+        .collect(Collectors.toMap(key -> key, context.router()::deployingWorkflows));
   }
 
   private ObjectCache.Delta refresh(
@@ -248,7 +293,7 @@ final class Update {
     }
     environment.beforeScope().accept("part of " + scope.kind());
     StoredRows rows = readRows(scope, part, heap);
-    compare(scope, rules, rows, marks.of(scope).checksum() - rows.checksum());
+    compare(scope, rules, rows, marks.of(scope).checksum() - rows.checksum(), heap);
   }
 
   private CiScopes ci() {
@@ -272,12 +317,16 @@ final class Update {
   /**
    * Notes the result of a scope. Its other rows, which were not read, have {@code otherChecksum}.
    */
-  private void compare(Scope scope, Rules rules, StoredRows rows, long otherChecksum) {
+  private void compare(
+      Scope scope, Rules rules, StoredRows rows, long otherChecksum, Reservation heap) {
     try {
       environment.beforeScope().accept(scope.name());
-      rows.compare(rules, marks.version(), writes);
+      rows.compare(rules, marks.version(), writes, heap);
       results.put(scope, Mark.written(otherChecksum + rows.checksum()));
     } catch (ClickHouseException e) {
+      throw e;
+    } catch (ScopeCache.TooLargeException e) {
+      abortedChecksums.put(scope, otherChecksum + rows.checksum());
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
       LOG.error("Cannot compute the facts of {} in {}", scope.name(), scope.org(), e);
@@ -285,14 +334,18 @@ final class Update {
     }
   }
 
-  /** Scopes that do not fit get no result, unless they would not fit as large scopes either. */
+  /**
+   * Scopes that do not fit get no result, unless they would not fit as large scopes either. An
+   * update in memory may need more heap than a new computation.
+   */
   private void withHeap(List<Scope> scopes, Consumer<Reservation> action) {
+    boolean wasCached = environment.cache().contains(scopes.get(0));
     try (Reservation heap = reserve()) {
       action.accept(heap);
     } catch (ScopeCache.TooLargeException e) {
       if (environment.isAudit()) {
         scopes.forEach(scope -> results.put(scope, Mark.failed(e.getMessage(), 0)));
-      } else if (environment.isLarge() && scopes.size() == 1) {
+      } else if (environment.isLarge() && scopes.size() == 1 && !wasCached) {
         Scope scope = scopes.get(0);
         LOG.error("Cannot compute {} in {}: {}", scope.name(), scope.org(), e.getMessage());
         organisation.tooLarge.put(scope, e.getMessage());
@@ -303,7 +356,8 @@ final class Update {
 
   private void fail(Scope scope, String error) {
     environment.cache().remove(scope);
-    results.put(scope, Mark.failed(error, marks.of(scope).checksum()));
+    long checksum = abortedChecksums.getOrDefault(scope, marks.of(scope).checksum());
+    results.put(scope, Mark.failed(error, checksum));
   }
 
   private ObjectReader reader(Scope scope, Reservation heap) {

@@ -3,6 +3,7 @@ package dev.hookline.factstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.factstore.Backlog.Task;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -18,10 +19,12 @@ class BacklogTest {
   private static final Scope LARGE = new Scope("acme", "large");
   private static final Scope SMALL = new Scope("acme", "small");
 
+  private static final Duration DAY = Duration.ofDays(1);
+
   private final AtomicLong nanos = new AtomicLong();
   private final Backlog backlog =
       new Backlog(
-          task -> task.scope().equals(LARGE) ? Backlog.MAX_BATCH_OBJECTS + 1 : 1, nanos::get);
+          task -> task.scope().equals(LARGE) ? Backlog.MAX_BATCH_OBJECTS + 1 : 1, DAY, nanos::get);
 
   @Test
   void aLargeScopeDelaysNoSmallScopeAndIsThrottled() {
@@ -89,6 +92,39 @@ class BacklogTest {
     }
 
     assertThat(done).isEqualTo(199);
+  }
+
+  @Test
+  void checksComeAfterADayOneAtATimeAndTakeTurnsWithLargeScopes() {
+    List<Scope> updated =
+        IntStream.range(0, 5_000).mapToObj(number -> new Scope("acme", "busy/" + number)).toList();
+    updated.forEach(backlog::scheduleCheck);
+    nanos.set(DAY.toNanos() - 1);
+    updated.forEach(backlog::scheduleCheck);
+    assertThat(Stream.generate(() -> take(true)).limit(2)).allMatch(List::isEmpty);
+    nanos.set(DAY.toNanos());
+
+    for (Scope scope : updated) {
+      assertThat(take(false)).isEmpty();
+      assertThat(take(true)).containsExactly(scope);
+      assertThat(backlog.currentAt(at(3))).isEqualTo(at(3));
+      backlog.done(scope, 0);
+      add(LARGE, 1);
+      assertThat(take(true)).containsExactly(LARGE);
+      backlog.done(LARGE, 0);
+    }
+    assertThat(take(true)).isEmpty();
+  }
+
+  @Test
+  void aCheckWaitsWhileItsScopeRuns() {
+    add(SMALL, 1);
+    take(false);
+    backlog.scheduleCheck(SMALL);
+    nanos.set(DAY.toNanos());
+    assertThat(Stream.generate(() -> take(true)).limit(2)).allMatch(List::isEmpty);
+    backlog.done(SMALL, 0);
+    assertThat(take(true)).containsExactly(SMALL);
   }
 
   /** Also lets the delay of the retry pass. */

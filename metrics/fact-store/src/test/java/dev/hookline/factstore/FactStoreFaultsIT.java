@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.model.Tag;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FactStoreFaultsIT extends FactStoreFixture {
@@ -30,7 +33,8 @@ class FactStoreFaultsIT extends FactStoreFixture {
     insert(issue(1, 7, "second"));
 
     Map<Scope, String> errors =
-        new FactStore(writer, new FactStore.Limits(2 << 20, 5_000), step -> {}).catchUp();
+        new FactStore(writer, new FactStore.Limits(2 << 20, 5_000, Duration.ofDays(1)), step -> {})
+            .catchUp();
 
     assertThat(errors).containsOnlyKeys(new Scope("acme", "issues/github/9"));
     assertThat(run("SELECT error FROM fact_scopes FINAL WHERE state = 'failed'"))
@@ -39,6 +43,57 @@ class FactStoreFaultsIT extends FactStoreFixture {
         .contains("more than 2 MiB", "HOOKLINE_WORKER_HEAP");
     assertThat(run(TITLES)).containsExactly("second");
     assertThat(isConsistent()).isTrue();
+  }
+
+  /** The objects alone fit. Each change of the library adds a link and a row for each service. */
+  @Test
+  void aSharedLibraryThatDoesNotFitTheHeapIsReportedAndStopsNoOtherScope() {
+    insertMonorepo(/* pullRequests= */ 10_000, /* services= */ 50);
+    insert(issue(1, 7, "second"));
+    FactStore.Limits heapOf102Mib =
+        new FactStore.Limits((102 << 20) / 10 * 7, 5_000, Duration.ofDays(1));
+
+    Map<Scope, String> errors = new FactStore(writer, heapOf102Mib, steps::add).catchUp();
+
+    assertThat(steps).as("its objects were read").contains("delivery/github:7");
+    assertThat(errors).containsOnlyKeys(new Scope("acme", "delivery/github:7"));
+    assertThat(errors.values()).singleElement().asString().contains("HOOKLINE_WORKER_HEAP");
+    assertThat(run(TITLES)).containsExactly("second");
+    assertThat(isConsistent()).isTrue();
+  }
+
+  /**
+   * Every second pull request changes a library of all services. One service deploys each merge.
+   */
+  private void insertMonorepo(int pullRequests, int services) {
+    String entry =
+        """
+        "s%1$d": {"repository": "acme/shop", "paths": ["s%1$d", "lib"], "environment": "prod-%1$d"}""";
+    catalog(
+        IntStream.range(0, services)
+            .mapToObj(entry::formatted)
+            .collect(Collectors.joining(",", "{\"services\": {", "}}")));
+    String merges =
+        """
+        (SELECT number + 1 AS n, toDateTime('2026-01-01 00:00:00') + n * 60 AS time,
+            lower(hex(SHA1(toString(n)))) AS hash, lower(hex(SHA1(toString(n - 1)))) AS parent,
+            toString(n %% %d) AS service FROM numbers(%d))"""
+            .formatted(services, pullRequests);
+    Map.of(
+            "pushes (%s, ref, on_default_branch, pushed_at, before_sha, after_sha, commit_count)",
+            "'main', true, time, parent, hash, 1",
+            "commits (%s, sha, branch, on_default_branch, pushed_at, authored_at, is_new, paths)",
+            "hash, 'main', true, time, time, true, [if(n % 2 = 0, 'lib', 's' || service) || '/a']",
+            "pull_requests (%s, number, id, state, created_at, merged_at, merge_commit_sha, base_ref, head_ref, head_repo_id)",
+            "n, n, 'merged', time - 30, time, hash, 'main', 'topic' || toString(n), 7",
+            "deployment_statuses (%s, deployment_id, id, state, at, deployment_created_at, environment, sha)",
+            "toString(n), n, 'success', time + 20, time, 'prod-' || service, hash")
+        .forEach(
+            (table, values) ->
+                run(
+                    "INSERT INTO %s SELECT 'acme', 'github', hash, 7, %s FROM %s"
+                        .formatted(
+                            table.formatted("org, source, event_id, repo_id"), values, merges)));
   }
 
   /** The inserts are: first mark, deployments, issues, last mark, progress. */

@@ -68,7 +68,8 @@ class FactStorePropertyIT extends FactStoreFixture {
     random = new Random(seed);
     changes = new RandomChanges(random);
     boolean hasSmallHeap = seed % 2 == 1;
-    FactStore.Limits limits = new FactStore.Limits(hasSmallHeap ? SMALL_HEAP : LARGE_HEAP, 0);
+    FactStore.Limits limits =
+        new FactStore.Limits(hasSmallHeap ? SMALL_HEAP : LARGE_HEAP, 0, Duration.ofDays(1));
     store = new FactStore(writer, limits, this::beforeStep);
     simulatedWebhooks(seed).forEach(webhook -> unsent.addAll(objectsOf(webhook)));
     Collections.shuffle(unsent, random);

@@ -4,20 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Cases of incremental updates that are too rare for {@link FactStorePropertyIT}. */
 class IncrementalUpdateIT extends FactStoreFixture {
 
+  private static final Scope DELIVERY = new Scope("acme", "delivery/github:7");
+  private static final String ENVIRONMENTS = "SELECT environment FROM fact_deployments FINAL";
+
   @Test
   void aDeletedIssueNamesNoCategoryAsItMayLeaveItsProjectUnseen() {
-    store = new FactStore(writer, new FactStore.Limits(1 << 30, 0), steps::add);
+    store = new FactStore(writer, new FactStore.Limits(1 << 30, 0, Duration.ofDays(1)), steps::add);
     String categories =
         "SELECT ifNull(from_category, 'unknown') FROM fact_issue_transitions FINAL WHERE id = 1";
     insert(
@@ -38,7 +44,9 @@ class IncrementalUpdateIT extends FactStoreFixture {
 
   @Test
   void aCachedScopeThatTakesHalfOfTheHeapIsNotReadAgain() {
-    store = new FactStore(writer, new FactStore.Limits(50 << 20, 5_000), steps::add);
+    store =
+        new FactStore(
+            writer, new FactStore.Limits(50 << 20, 5_000, Duration.ofDays(1)), steps::add);
     run(
         """
         INSERT INTO tags (org, source, repo_id, name, sha)
@@ -50,6 +58,70 @@ class IncrementalUpdateIT extends FactStoreFixture {
     assertThat(store.catchUp()).isEmpty();
     assertThat(steps).contains("part of delivery/");
     assertThat(run("SELECT deployment_id FROM fact_deployments FINAL")).containsExactly("1");
+  }
+
+  @Test
+  void theDailyCheckCorrectsStaleFactsAndReportsThem() {
+    startUpdatingInMemory();
+    // The computation misses an object that its scope has, as it would with an untracked read.
+    insert(deployment("staging"));
+    ScopeCache.Entry entry = store.cache.remove(DELIVERY);
+    ObjectReader reader = new ObjectReader(writer, "acme", bytes -> {});
+    entry.objects().refresh(reader, Map.of(DeploymentStatus.class, Conditions.ALL), ChangedIds.ALL);
+    store.cache.put(DELIVERY, entry);
+    store.update();
+    assertThat(run(ENVIRONMENTS)).as("before the check").containsExactly("production");
+
+    runChecks();
+
+    assertThat(run(ENVIRONMENTS)).containsExactly("staging");
+    assertThat(store.staleScopes()).containsExactly(DELIVERY);
+    assertCurrent();
+  }
+
+  @Test
+  void theDailyCheckRunsOnceAndTakesNoNewEventForAFault() {
+    startUpdatingInMemory();
+    insert(deployment("staging"));
+
+    runChecks();
+    runChecks();
+
+    assertThat(steps).containsExactly(DELIVERY.name());
+    assertThat(store.staleScopes()).isEmpty();
+    store.catchUp();
+    assertThat(steps).contains("part of delivery/");
+    assertThat(run(ENVIRONMENTS)).containsExactly("staging");
+    assertCurrent();
+  }
+
+  @Test
+  void theDailyCheckReadsAnEvictedScopeWhole() {
+    startUpdatingInMemory();
+    store.cache.remove(DELIVERY);
+    insert(deployment("staging"));
+
+    runChecks();
+
+    assertThat(run(ENVIRONMENTS)).containsExactly("staging");
+    assertThat(store.staleScopes()).isEmpty();
+  }
+
+  /** Checks take every second turn. */
+  private void runChecks() {
+    store.updateLarge();
+    store.updateLarge();
+  }
+
+  private void startUpdatingInMemory() {
+    store = new FactStore(writer, new FactStore.Limits(1 << 30, 0, Duration.ZERO), steps::add);
+    store.update();
+    for (String environment : List.of("test", "production")) {
+      insert(deployment(environment));
+      store.update();
+    }
+    assertThat(steps).contains("part of delivery/");
+    steps.clear();
   }
 
   @Test

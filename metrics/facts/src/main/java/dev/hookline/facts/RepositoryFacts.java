@@ -24,6 +24,10 @@ import java.util.function.Supplier;
 
 /** Keeps the changes, the rollouts and the rows of one repository from update to update. */
 final class RepositoryFacts {
+  /** The heap of the link between a change and one service's deployment. */
+  private static final long LINK_BYTES = 100;
+
+  private final FactSink sink;
   private final Changes changes;
   private final Supplier<List<Revert>> reverts;
   private final Hotfixes hotfixes;
@@ -32,10 +36,12 @@ final class RepositoryFacts {
   private final DeploymentRows deploymentRows;
   private final List<Runnable> publishers;
   private List<Rollouts> rollouts = List.of();
+  private long reservedLinks;
 
   RepositoryFacts(
       String org, Catalog catalog, Names names, RepositoryObjects objects, FactSink sink) {
     History history = History.of(objects, push -> isByBot(push, names.people()), catalog);
+    this.sink = sink;
     changes = new Changes(history);
     reverts = Revert.allOf(changes);
     hotfixes = new Hotfixes(changes, catalog.hotfixes());
@@ -59,10 +65,16 @@ final class RepositoryFacts {
   List<Rollouts> updateRollouts(List<Service> services) {
     Map<String, Rollouts> previous = new HashMap<>();
     rollouts.forEach(known -> previous.putIfAbsent(known.service().name(), known));
-    rollouts =
-        services.stream()
-            .map(service -> Rollouts.of(service, previous.remove(service.name())))
-            .toList();
+    rollouts = new ArrayList<>();
+    for (Service service : services) {
+      Rollouts earlier = previous.remove(service.name());
+      int earlierLinks = earlier == null ? 0 : earlier.links().size();
+      Rollouts current = Rollouts.of(service, earlier);
+      // Rollouts that start again leave their earlier links in memory until the update ends.
+      int keptLinks = current.equals(earlier) ? earlierLinks : 0;
+      reserveLinks(reservedLinks + current.links().size() - keptLinks);
+      rollouts.add(current);
+    }
     return rollouts;
   }
 
@@ -77,8 +89,14 @@ final class RepositoryFacts {
     }
     deploymentRows.publish();
     links.update(shipments, reverts.get(), hasManifests);
+    reserveLinks(rollouts.stream().mapToLong(ofService -> ofService.links().size()).sum());
     publishers.forEach(Runnable::run);
     changes.history().flow().finish();
+  }
+
+  private void reserveLinks(long total) {
+    sink.reserve(LINK_BYTES * (total - reservedLinks));
+    reservedLinks = total;
   }
 
   private static boolean isByBot(Push push, People people) {

@@ -84,7 +84,7 @@ public final class RepositoryNames {
         .add(key);
   }
 
-  /** Returns the newest state of all repositories and Jira projects by key. Notes no lookup. */
+  /** Returns the newest state of all repositories and Jira projects by key. */
   public Map<String, Repository> all() {
     return newestByKey.all();
   }

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +26,7 @@ public final class Dataflow {
 
     /** Notes that the running rule depends on a key. */
     public void read(Object key) {
-      if (isReadForbidden) {
-        throw new IllegalStateException("a filter or a key may read only its item: use derive");
-      }
+      Lookups.requireReadsAllowed();
       if (reads != null) {
         reads.add(hash(key));
       }
@@ -51,7 +48,6 @@ public final class Dataflow {
   private IntStream.Builder newlyChanged = IntStream.builder();
   private Lookups changed = Lookups.NONE;
   private int keySpaces;
-  private boolean isReadForbidden;
 
   /** Returns keys that differ from all other keys. */
   public Keys newKeys() {
@@ -107,16 +103,6 @@ public final class Dataflow {
     changed = changed.plus(Lookups.of(newlyChanged.build()));
     newlyChanged = IntStream.builder();
     return changed;
-  }
-
-  /** Runs code that never runs again for its item, and so must read nothing else. */
-  boolean withoutReads(BooleanSupplier code) {
-    isReadForbidden = true;
-    try {
-      return code.getAsBoolean();
-    } finally {
-      isReadForbidden = false;
-    }
   }
 
   /** Runs a rule, and returns all that it has read. The rule must not call this method. */

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class Lookups {
   public static final Lookups NONE = new Lookups(new int[0]);
 
   private static final ThreadLocal<@Nullable Set<Integer>> NAMES = new ThreadLocal<>();
+  private static final ThreadLocal<Boolean> MAY_READ = ThreadLocal.withInitial(() -> true);
 
   private final int[] sortedHashes;
 
@@ -83,7 +85,24 @@ public final class Lookups {
     return false;
   }
 
+  /** Runs code that never runs again for its item, and so must read no index. */
+  static boolean withoutReads(BooleanSupplier code) {
+    MAY_READ.set(false);
+    try {
+      return code.getAsBoolean();
+    } finally {
+      MAY_READ.set(true);
+    }
+  }
+
+  static void requireReadsAllowed() {
+    if (!MAY_READ.get()) {
+      throw new IllegalStateException("a filter or a key may read only its item: use derive");
+    }
+  }
+
   static void noteName(int hash) {
+    requireReadsAllowed();
     Set<Integer> hashes = NAMES.get();
     if (hashes != null) {
       hashes.add(hash);

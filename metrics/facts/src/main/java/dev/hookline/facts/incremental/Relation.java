@@ -49,7 +49,7 @@ public final class Relation<T> {
         observer ->
             observe(
                 (item, isAdded) -> {
-                  if (flow.withoutReads(() -> condition.test(item))) {
+                  if (Lookups.withoutReads(() -> condition.test(item))) {
                     observer.accept(item, isAdded);
                   }
                 }));
@@ -122,7 +122,7 @@ public final class Relation<T> {
         index ->
             observe(
                 (item, isAdded) ->
-                    flow.withoutReads(
+                    Lookups.withoutReads(
                         () -> {
                           entriesOf.accept(item, isAdded ? index::add : index::remove);
                           return true;

@@ -54,6 +54,8 @@ public final class DeliveryScope {
    * @param objects the objects of {@link #repositories}, without their issues
    */
   public void compute(Collection<ModelObject> objects, FactSink sink) {
+    // The heap may not hold two computations.
+    computation = null;
     lookups =
         Lookups.ofNames(
             () -> computation = new DeliveryComputation(org, people, input(), objects, sink));

@@ -1,0 +1,20 @@
+package dev.hookline.worker;
+
+import dev.hookline.factstore.FactStore;
+
+/** Updates the large scopes, and warns if the daily check of the facts has found a fault. */
+record LargeFactsTask(FactStore facts) implements PeriodicTask {
+  @Override
+  public void runOnce() {
+    facts.updateLarge();
+  }
+
+  @Override
+  public String warning() {
+    return facts.staleScopes().stream()
+        .findFirst()
+        .map(scope -> scope.name() + " in " + scope.org())
+        .map("fault: the daily check corrected stale facts of %s; please report it"::formatted)
+        .orElse("");
+  }
+}
