@@ -44,8 +44,13 @@ public final class FactStore {
    * @param checkDelay from an update in memory until the scope is computed from nothing
    */
   record Limits(long heapBytes, long incrementalFrom, Duration checkDelay) {
-    static final Limits DEFAULT =
-        new Limits(Runtime.getRuntime().maxMemory() / 10 * 7, 5_000, Duration.ofDays(1));
+    static final Limits DEFAULT = ofHeap(Runtime.getRuntime().maxMemory());
+
+    /** Leaves 30 % of a heap, and at least 64 MiB, to the write buffers and the other tasks. */
+    static Limits ofHeap(long bytes) {
+      long share = Math.min(bytes / 10 * 7, bytes - (64 << 20));
+      return new Limits(Math.max(share, bytes / 4), 5_000, Duration.ofDays(1));
+    }
   }
 
   private static final SecureRandom RANDOM = new SecureRandom();

@@ -50,8 +50,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
   void aSharedLibraryThatDoesNotFitTheHeapIsReportedAndStopsNoOtherScope() {
     insertMonorepo(/* pullRequests= */ 10_000, /* services= */ 50);
     insert(issue(1, 7, "second"));
-    FactStore.Limits heapOf102Mib =
-        new FactStore.Limits((102 << 20) / 10 * 7, 5_000, Duration.ofDays(1));
+    FactStore.Limits heapOf102Mib = FactStore.Limits.ofHeap(102 << 20);
 
     Map<Scope, String> errors = new FactStore(writer, heapOf102Mib, steps::add).catchUp();
 
