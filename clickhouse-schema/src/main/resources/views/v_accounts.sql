@@ -24,7 +24,7 @@ SELECT
         hasAny(lower_case(catalog.agents), arrayPushBack(names, name))
             OR (account.org, account.source, account.account_id) IN (SELECT org, source, account_id FROM ${database}.fact_agents FINAL), 'agent',
         account.kind = 'bot'
-            OR ((match(name, '[-_]bot$|^(renovate|dependabot)$') OR endsWith(account.login, 'Bot')) AND known_person = ''), 'bot',
+            OR ((match(name, '[-_]bot$|^(renovate|dependabot)$') OR match(account.login, '[^[:space:]]Bot$')) AND known_person = ''), 'bot',
         'human') AS kind,
     if(known_person <> '', known_person, own_id) AS person
 FROM (SELECT * FROM ${database}.accounts FINAL) AS account

@@ -60,7 +60,9 @@ final class EventObjects {
           if (value instanceof Instant time
               && EventTimeSource.isFuture(time, receivedAt)
               && !column.name().equals("due_at")) {
-            replacements.put(column, column.nullable() ? null : receivedAt);
+            // Without the time of its merge, a merged pull request would be no change.
+            boolean isOptional = column.nullable() && !column.name().equals("merged_at");
+            replacements.put(column, isOptional ? null : receivedAt);
           }
         });
     if (replacements.isEmpty()) {

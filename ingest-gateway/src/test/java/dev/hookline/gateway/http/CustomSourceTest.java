@@ -163,7 +163,8 @@ class CustomSourceTest implements EventPublisher {
 
     assertRefused(send("custom-a", "{\"sentAt\":1772441704000}"), 401, "sentAt is 301 s behind");
     assertRefused(send("custom-a", "{}"), 401, "sentAt is missing");
-    assertThat(send("custom-a", "{\"id\":1,\"sentAt\":1772441705000}").label()).isEqualTo("accepted");
+    assertThat(send("custom-a", "{\"id\":1,\"sentAt\":1772441705000}").label())
+        .isEqualTo("accepted");
   }
 
   @Test

@@ -222,7 +222,7 @@ class WebhookLogIT {
   @Order(7)
   void aRequestThatTimesOutIsRetried() throws Exception {
     ExecutorService threads = Executors.newCachedThreadPool();
-    try (ServerSocket relay = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"));
+    try (ServerSocket relay = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         WebhookLog log =
             new WebhookLog(
                 new KafkaConfig("127.0.0.1:" + relay.getLocalPort(), KafkaAccess.NONE))) {

@@ -46,18 +46,22 @@ public final class AlertEnvironments {
   private Environment decide(String serviceName, String label, String name) {
     List<Catalog.Service> services =
         catalog.services().stream().filter(service -> service.isCalled(serviceName)).toList();
-    Patterns words = label.equals(NAMESPACE) ? namespaceWords() : catalog.production();
+    Patterns words = wordsFor(label);
     ProductionStatus status = new Environments(words, services).decide(name);
     boolean counts = status.isProduction() || status.decidedBy() == DecidedBy.NOBODY;
     return new Environment(label, name, counts, status.decidedBy());
   }
 
-  /** Also leaves out a catalog's {@code !*}, which would exclude the namespace of each product. */
-  private Patterns namespaceWords() {
+  /** A catalog's {@code !*} would exclude the cluster of each region and each namespace. */
+  private Patterns wordsFor(String label) {
+    if (!label.equals(NAMESPACE) && !label.equals("cluster")) {
+      return catalog.production();
+    }
     return new Patterns(
         catalog.production().listed().stream().filter(glob -> !glob.matches("")).toList(),
         catalog.production().defaults().stream()
-            .filter(glob -> PRODUCT_WORDS.stream().noneMatch(glob::matches))
+            .filter(
+                glob -> !label.equals(NAMESPACE) || PRODUCT_WORDS.stream().noneMatch(glob::matches))
             .toList());
   }
 }

@@ -40,6 +40,7 @@ public final class ServiceDirectory {
   private final NameIndex<String> keyByCatalogService = new NameIndex<>("catalog service");
   private final NameIndex<String> keyByReportedService = new NameIndex<>("reported service");
   private final NameIndex<String> namedKeyByService = new NameIndex<>("reported repository");
+  private final NameIndex<String> guessedKeyByService = new NameIndex<>("guessed repository");
   private final NameIndex<String> manifestsByService = new NameIndex<>("manifests");
   private final NameIndex<List<Catalog.Service>> servicesByKey = new NameIndex<>("services");
   private final NameIndex<List<Catalog.Service>> servicesByManifests = new NameIndex<>("deploys");
@@ -104,10 +105,12 @@ public final class ServiceDirectory {
     for (DeploymentReport report : reports) {
       String namedKey = withName(report.repository());
       if (!namedKey.equals(UNKNOWN)) {
-        namedKeyByService.merge(
-            lower(serviceOf(report)),
-            namedKey,
-            (known, added) -> known.equals(added) ? known : UNKNOWN);
+        namedKeyByService.merge(lower(serviceOf(report)), namedKey, ServiceDirectory::ifEqual);
+      }
+      List<String> holders = holdersOf(report);
+      if (holders.size() == 1) {
+        guessedKeyByService.merge(
+            lower(serviceOf(report)), holders.get(0), ServiceDirectory::ifEqual);
       }
     }
     for (DeploymentReport report : reports) {
@@ -116,6 +119,10 @@ public final class ServiceDirectory {
       keyByReportedService.merge(service, key, this::join);
       join(key, keyByCatalogService.getOrDefault(service, UNKNOWN));
     }
+  }
+
+  private static String ifEqual(String firstKey, String secondKey) {
+    return firstKey.equals(secondKey) ? firstKey : UNKNOWN;
   }
 
   /** Returns the key of a repository, such as {@code github:12}. */
@@ -139,6 +146,7 @@ public final class ServiceDirectory {
         keyByCatalogService,
         keyByReportedService,
         namedKeyByService,
+        guessedKeyByService,
         manifestsByService,
         servicesByKey,
         servicesByManifests,
@@ -232,19 +240,30 @@ public final class ServiceDirectory {
     return names.withName(fullName);
   }
 
-  /** Returns the repository that names give a report, or else the only one with its commit. */
+  /**
+   * Returns the repository that names give a report, or else the only one with its commit. If the
+   * commit tells none, the service's other reports do, so that a service keeps one history.
+   */
   String repositoryOf(DeploymentReport report) {
-    List<String> holders =
-        Stream.of(report.repository().split(HOLDER, -1))
-            .skip(1)
-            .filter(key -> names.withKey(key) != null)
-            .map(names::originalOf)
-            .distinct()
-            .toList();
-    return repositoryByName(report, holders.size() == 1 ? holders.get(0) : UNKNOWN);
+    List<String> holders = holdersOf(report);
+    if (holders.size() == 1) {
+      return repositoryByName(report, holders.get(0));
+    }
+    String guess = guessedKeyByService.getOrDefault(lower(serviceOf(report)), UNKNOWN);
+    boolean fits = report.repository().isEmpty() || holders.contains(guess);
+    return repositoryByName(report, fits ? guess : UNKNOWN);
   }
 
-  /** Returns whether only its commit tells the repository of a report. */
+  private List<String> holdersOf(DeploymentReport report) {
+    return Stream.of(report.repository().split(HOLDER, -1))
+        .skip(1)
+        .filter(key -> names.withKey(key) != null)
+        .map(names::originalOf)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether only commits tell the repository of a report. */
   boolean isRepositoryGuessed(DeploymentReport report) {
     return !repositoryOf(report).equals(repositoryByName(report, UNKNOWN));
   }

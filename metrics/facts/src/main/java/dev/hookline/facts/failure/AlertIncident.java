@@ -73,7 +73,7 @@ public final class AlertIncident {
       String whyNot = whyNot(alert, rules, environments);
       List<?> group = whyNot == null ? service : List.of(service, whyNot, alert.fingerprint());
       AlertIncident incident = latestByGroup.get(group);
-      if (incident == null || alert.startedAt().isAfter(incident.endsAt)) {
+      if (incident == null || incident.isOverAt(alert.startedAt())) {
         incident = new AlertIncident(name, Suspects.ofService(name, directory), whyNot);
         latestByGroup.put(group, incident);
         incidents.add(incident);
@@ -124,6 +124,11 @@ public final class AlertIncident {
         whyNot,
         first.url(),
         "incident:" + first.id());
+  }
+
+  /** An alert that starts with the rollout that ends this incident belongs to that rollout. */
+  private boolean isOverAt(Instant time) {
+    return isResolved ? time.isAfter(endsAt) : !time.isBefore(endsAt);
   }
 
   private void add(ServiceAlert alert, Optional<Instant> resolvedAt, Instant nextRolloutAt) {

@@ -183,7 +183,7 @@ public final class People {
       person = personByAccount.getOrDefault(lower(source + ":" + login), id);
     }
     // An ordinary account such as renovate-bot is a bot, unless the catalog gives it to a person.
-    boolean hasBotName = login.endsWith("Bot") || CatalogDefaults.BOT_LOGINS.matches(login);
+    boolean hasBotName = login.matches(".*\\SBot") || CatalogDefaults.BOT_LOGINS.matches(login);
     boolean isBot = markedAsBot || (hasBotName && person.equals(id));
     return new Identity(login, kindOf(source, accountId, login, isBot), person);
   }

@@ -141,7 +141,9 @@ final class Routes {
     // A rollout may end an alert without a resolve at once, and only its home knows the rollouts.
     for (AlertIncident incident :
         AlertIncident.group(
-            alerts, directory, (suspects, start) -> suspects.isEmpty() ? Instant.MAX : start)) {
+            alerts,
+            directory,
+            (suspects, start) -> suspects.isEmpty() ? Instant.MAX : start.plusMillis(1))) {
       String target = corrections.moves().get(incident.alerts().get(0));
       if (target != null) {
         incident.alerts().forEach(alert -> moves.put(alert, target));

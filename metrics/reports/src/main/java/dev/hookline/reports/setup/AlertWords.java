@@ -55,8 +55,7 @@ public final class AlertWords {
 
   /** Returns the severities. An unknown severity is doubtful. */
   public WordList severities() {
-    String labels = String.join(", ", source.catalog().incidents().serviceLabels());
-    String about = "The first of an alert's incidents.service_labels names its service: " + labels;
+    String about = "An alert counts if its severity, its environment and its name all allow it.";
     return WordList.of(
         "severities",
         "Severities of alerts",
@@ -140,7 +139,7 @@ public final class AlertWords {
           value.isDoubtful()
               ? List.of(opposite, edit.apply(value.name(), value.counts()))
               : List.of(opposite);
-      String text = value.counts() ? "Its alerts count." : "Its alerts join no incident.";
+      String text = value.counts() ? "Excludes no alert." : "Its alerts join no incident.";
       Meaning meaning = new Meaning(text, value.decidedBy(), value.isDoubtful());
       words.add(Word.of(value.name(), values.get(value), "alert", meaning, edits));
     }
