@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.model.ServiceAlert;
 import dev.hookline.provider.Lateness;
@@ -96,7 +97,7 @@ class AlertmanagerIT extends RunningGateway {
     WebhookNormalizer normalizer = new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
     Map<String, String> byId = new HashMap<>();
     topic.records(identity -> identity.startsWith("on-call:")).stream()
-        .map(record -> (NormalizeResult.Normalized) normalizer.normalize(record, 0, 0))
+        .map(record -> (NormalizeResult.Normalized) normalizer.normalize(receivedNow(record), 0, 0))
         .flatMap(normalized -> normalized.event().objects().stream())
         .map(ServiceAlert.class::cast)
         .sorted(Comparator.comparingLong(alert -> alert.origin().version()))
@@ -106,6 +107,19 @@ class AlertmanagerIT extends RunningGateway {
                     alert.id(),
                     alert.label("instance") + " " + alert.startedAt() + " " + alert.resolvedAt()));
     return byId;
+  }
+
+  /** The gateway's clock stands in the past, and the job believes no time far after a receipt. */
+  private static WebhookRecord receivedNow(WebhookRecord record) {
+    return new WebhookRecord(
+        record.identity(),
+        record.hookId(),
+        record.deliveryId(),
+        record.eventType(),
+        record.contentType(),
+        Instant.now().truncatedTo(ChronoUnit.MILLIS),
+        record.contentHash(),
+        record.body());
   }
 
   /** Reports an alert as Prometheus does. The alert fires until its end. */
