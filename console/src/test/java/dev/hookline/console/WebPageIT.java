@@ -224,7 +224,7 @@ class WebPageIT {
       browser.awaitText("#setup-steps", "No event of");
       browser.awaitText("#refusals", "large/new");
       assertThat(browser.texts("#refusals tbody tr").get(3))
-          .contains("401 The signature does not match", "2026-03-02 14:05:00", "the same secret");
+          .contains("401 The signature does not match", "2026-03-02 14:05:00", "--secret");
       assertThat(browser.texts("#fact-warnings").get(0))
           .contains("large/broken gets only 401")
           .containsOnlyOnce("gets only 401");
