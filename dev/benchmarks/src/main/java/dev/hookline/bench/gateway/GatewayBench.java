@@ -46,6 +46,7 @@ import redis.clients.jedis.RedisClient;
         "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway. Needs wrk.")
 public final class GatewayBench extends Benchmark {
   private static final Secret SECRET = new Secret("bench-secret");
+  private static final int ROUNDS = 4;
   private static final double MIN_WARM_UP_RATE = 100;
   private static final Path SCRIPT = ROOT.resolve("dev/benchmarks/deliveries.lua");
 
@@ -169,12 +170,18 @@ public final class GatewayBench extends Benchmark {
     warmUp(custom, 2 * seconds);
     double githubRates = 0;
     double customRates = 0;
-    for (int round = 0; round < seconds; round++) {
-      githubRates += github.run(UNLIMITED, 1).perSecond();
-      customRates += custom.run(UNLIMITED, 1).perSecond();
+    for (int round = 0; round < ROUNDS; round++) {
+      githubRates += rateAfterPause(github);
+      customRates += rateAfterPause(custom);
     }
-    report.add(size + "(e) custom source, requests/s", customRates / seconds);
+    report.add(size + "(e) custom source, requests/s", customRates / ROUNDS);
     report.atLeast(size + "(e) custom source / GitHub", customRates / githubRates, 0.9);
+  }
+
+  /** The requests that the last run left in flight would exceed the gateway's limit. */
+  private double rateAfterPause(Load load) throws IOException, InterruptedException {
+    Thread.sleep(1000);
+    return load.run(UNLIMITED, Math.max(1, seconds / ROUNDS)).perSecond();
   }
 
   private double rateWithoutSyncing(Load load) throws IOException, InterruptedException {
