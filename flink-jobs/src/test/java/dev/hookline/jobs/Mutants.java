@@ -147,7 +147,7 @@ final class Mutants {
     }
     String source = seed.get("source").asText();
     Identified identified = new Identified("", "hook", "delivery", seed.get("type").asText());
-    // The gateway resolves a custom source's values. What it refuses goes to the job all the same.
+    // The gateway resolves a custom source's values. Unidentified mutants also go to the job.
     if (CustomSources.isCustom(source)
         && Providers.find(source)
                 .orElseThrow()
