@@ -1,6 +1,6 @@
 -- The URL of each stored version of a job. The highest version is the current one.
 --
--- URLs are 70 % of the bytes of a job panel's columns. So a panel aggregates without them, and looks up its ten URLs here.
+-- URLs are 70 % of the bytes that the panel jobs would read. So it aggregates without them, and looks up its URLs here.
 -- Without FINAL, ClickHouse reads the URLs only of the granules that have these jobs.
 CREATE VIEW ${database}.internal_job_urls
 (

@@ -210,7 +210,6 @@ function showCard(response) {
   const card = panelCard(panel, { table, timeUnit, link, note: ignoredFiltersNote(panel) });
   rendered.set(card, JSON.stringify(response));
   if (old) replace(old, card);
-  else if (panel === pages.get(currentPage())[0]) content.prepend(card);
   else content.append(card);
 }
 

@@ -10,8 +10,8 @@ const NONE =
 /** The panels that list the rows of a finding. The rows of a shift are in its explanation. */
 const LISTS = {
   stall: { page: "delivery", panel: "not-yet-live", text: "See what waits" },
-  "flaky job": { page: "ci", panel: "flaky-jobs", text: "See the flaky jobs" },
-  "starved job": { page: "ci", panel: "waiting-jobs", text: "See the waiting jobs" },
+  "flaky job": { page: "ci", panel: "jobs", text: "See the jobs" },
+  "starved job": { page: "ci", panel: "jobs", text: "See the jobs" },
 };
 const LEVELS = { worse: "bad", stall: "bad", better: "good" };
 const SHIFTED_ROWS = {

@@ -48,8 +48,7 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   } else if (panel.chart === "value") {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {
-    const reversed = shown.columns[0].name === "period_start";
-    card.append(folded(tableView({ ...shown, reversed }, panel.title)), metricLegend(shown) || "");
+    card.append(folded(tableView(shown, panel.title)), metricLegend(shown) || "");
     if (panel.name === "teams") {
       card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));
     }

@@ -16,7 +16,7 @@ export function shownColumns({ columns }) {
 
 /**
  * Creates a table that scrolls inside its frame. Clicks on a header sort, reverse and restore the order.
- * A table that is `reversed` starts with its last row. content(row, i) may return what a cell shows instead of its text.
+ * content(row, i) may return what a cell shows instead of its text.
  */
 export function tableView(table, title, content = () => null) {
   const { columns, rows, running } = table;
@@ -95,8 +95,8 @@ function nextDirection(column, direction) {
   return directions[directions.indexOf(direction) + 1];
 }
 
-function sortedRows({ rows, reversed }, order) {
-  if (!order) return reversed ? [...rows].reverse() : rows;
+function sortedRows({ rows }, order) {
+  if (!order) return rows;
   const { column, direction } = order;
   return [...rows].sort((a, b) => compare(a[column].value, b[column].value, direction));
 }

@@ -28,7 +28,7 @@ abstract class FilterChecks {
     browser.awaitText("#scope", "acme, team shop");
     browser.click("nav [data-page=ci]");
 
-    browser.awaitText("#panel-runs .tag", "all teams");
+    browser.awaitText("#panel-workflows .tag", "all teams");
     assertThat(browser.evaluate("location.search").asText())
         .startsWith("?page=ci&org=acme&team=shop");
   }

@@ -86,7 +86,7 @@ abstract class FindingChecks {
     awaitScrolledTo("not-yet-live");
     browser.click(".findings li:nth-child(3) a");
     browser.awaitText("#scope", "acme, acme/shop, ");
-    awaitScrolledTo("flaky-jobs");
+    awaitScrolledTo("jobs");
   }
 
   @Test

@@ -71,12 +71,9 @@ abstract class PanelChecks {
                 """))
         .as("the units of the time axes")
         .hasSizeLessThan(2);
-    assertThat(
-            browser
-                .evaluate("document.querySelector('#page > :not(.findings)').matches('.value')")
-                .asBoolean())
-        .as("whether headline numbers come first")
-        .isTrue();
+    assertThat(browser.texts("#page > :not(.findings) ~ .value"))
+        .as("headline numbers that do not come first")
+        .isEmpty();
     assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
     if (page.equals("delivery")) {
       console.assertAccessibleInBothThemes();
@@ -269,10 +266,8 @@ abstract class PanelChecks {
       return;
     }
     List<String> names = table.columns().stream().map(ResultTable.Column::name).toList();
-    boolean isNewestFirst = panel.chart() == Panel.Chart.TABLE && names.contains("period_start");
     List<String> cells =
-        IntStream.range(0, rows.size())
-            .mapToObj(i -> rows.get(isNewestFirst ? rows.size() - 1 - i : i))
+        rows.stream()
             .flatMap(
                 row ->
                     IntStream.range(0, row.size())

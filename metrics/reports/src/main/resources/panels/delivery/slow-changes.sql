@@ -2,7 +2,7 @@
 -- order: 150
 -- chart: stacked-rows
 -- unit: time
--- about: The deployed changes with the longest lead time. If a change got no review, its wait for a review lasts until the merge. "By a guess" means that no event proves that the deployment contains the change.
+-- about: Each bar is the lead time of a deployed change. If a change got no review, its wait for a review lasts until the merge. "By a guess" means that no event proves that the deployment contains the change.
 -- explains: lead-time
 SELECT name AS change, title, concat('change:', change_key) AS link,
     lead_seconds, coding_seconds, pickup_seconds, review_seconds, deploy_seconds,

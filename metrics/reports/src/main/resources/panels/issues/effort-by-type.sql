@@ -1,7 +1,7 @@
 -- title: Effort by issue type
 -- order: 503
 -- chart: table
--- about: Shipped changes by the type of their ticket. A change counts once, for its oldest known ticket.
+-- about: Effort is measured in shipped changes. A change counts once, for its oldest known ticket.
 -- explains: shipped-changes
 SELECT
     issue_type,

@@ -1,7 +1,7 @@
 -- title: Open bugs
 -- order: 550
 -- chart: table
--- about: Bugs that are open now. The time range does not apply. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog.
+-- about: Today's state by priority, whatever the time range. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog.
 -- explains: open-bugs
 SELECT
     ifNull(priority, 'none') AS bug_priority,

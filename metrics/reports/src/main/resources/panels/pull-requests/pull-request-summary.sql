@@ -1,7 +1,7 @@
 -- title: Pull requests at a glance
 -- order: 200
 -- chart: value
--- about: Pull requests, compared with the previous period. Pull requests of bots are left out. Working time counts only the catalog's working_hours; by default, all but weekends.
+-- about: Pull requests of bots are left out. Each number is compared with the previous period. A review or a comment by another human before the merge counts as a review. Working time counts only the catalog's working_hours; by default, all but weekends.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,

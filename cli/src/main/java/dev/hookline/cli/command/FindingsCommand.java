@@ -94,8 +94,7 @@ public final class FindingsCommand extends InstallationCommand {
     String command =
         switch (finding.get("kind").asText()) {
           case "stall" -> "panel not-yet-live";
-          case "flaky job" -> "panel flaky-jobs" + from;
-          case "starved job" -> "panel waiting-jobs" + from;
+          case "flaky job", "starved job" -> "panel jobs" + from;
           default -> "explain " + finding.get("metric").asText() + from;
         };
     String subject = finding.get("subject").asText();

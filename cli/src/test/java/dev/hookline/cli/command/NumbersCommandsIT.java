@@ -145,7 +145,7 @@ class NumbersCommandsIT {
   @Test
   void withoutASourceOfFailuresTheFailureRateIsUnknown() {
     for (String command :
-        List.of("panel dora", "panel dora-over-time", "explain change-failure-rate")) {
+        List.of("panel dora", "panel deployments", "explain change-failure-rate")) {
       assertThat(lastWeek(command + " --org=stark --service=orders"))
           .contains("Failures are unknown", "'incidents' in the catalog", "api.md")
           .doesNotContain("0 %", "elite");

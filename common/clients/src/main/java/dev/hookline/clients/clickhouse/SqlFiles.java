@@ -24,7 +24,7 @@ public record SqlFiles(Class<?> owner, String directory) {
   /**
    * Lists the SQL files in the directory and its subdirectories.
    *
-   * @return sorted paths relative to the directory, such as {@code ci/runs.sql} for {@code panels}
+   * @return sorted paths relative to the directory, such as {@code ci/jobs.sql} for {@code panels}
    * @throws IllegalStateException if there are none
    */
   public List<String> list() {

@@ -94,9 +94,7 @@ final class Headlines {
     ColumnUnit unit = ColumnUnit.ofColumn(column);
     boolean isCount = unit == ColumnUnit.NUMBER;
     if (!rows.containsKey(group)) {
-      // A count without a row is 0, unless the query returns NULL to say that it is not known.
-      boolean isZero = isCount && firstRow.get(column).path(VALUE).isNumber();
-      return new Measurement(isZero ? Cell.of(IntNode.valueOf(0), unit) : Cell.none(), 0);
+      return new Measurement(isCount ? Cell.of(IntNode.valueOf(0), unit) : Cell.none(), 0);
     }
     JsonNode tuple = rows.get(group).get(column);
     return new Measurement(

@@ -53,9 +53,9 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   public ResultTable panel(Panel panel, PanelFilter requested) {
     boolean isDoraTable = panel.sql().contains("internal_dora_groups");
     PanelFilter filter = isDoraTable ? requested.withMaxPeriods(DoraTable.MAX_PERIODS) : requested;
-    // The warnings of a page stand beside its headline numbers.
+    // The warnings of a page stand beside its first numbers.
     Supplier<List<Warning>> warnings =
-        panel.chart() == Panel.Chart.VALUE
+        panel.chart() == Panel.Chart.VALUE || panel.name().equals("services")
             ? AsyncQuery.start(() -> warnings(panel, filter))::get
             : List::of;
     JsonNode result = clickhouse.query(filter.bind(panel.sql()));

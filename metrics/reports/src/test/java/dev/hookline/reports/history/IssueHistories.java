@@ -254,7 +254,7 @@ final class IssueHistories {
               "3 - - - -");
         });
     histories.add(
-        "the panels list the slow, the waiting and the flaky jobs",
+        "one table lists the slow, the waiting and the flaky jobs",
         h -> {
           h.push("2 08:00");
           SimulatedWorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
@@ -270,18 +270,17 @@ final class IssueHistories {
           repeatedTest.start(at("2 10:03"));
           repeatedTest.complete(at("2 10:13"), "success");
           run.complete(at("2 10:13"), "success");
-          h.expectPanel("slowest-jobs", "job, attempts, median_seconds", "lint 1 60", "test 1 600");
           h.expectPanel(
-              "waiting-jobs", "job, attempts, median_seconds", "lint 1 300", "test 2 120");
+              "jobs",
+              "job, attempts, median_time_seconds, median_wait_seconds, flaky_share",
+              "lint 1 60 300 0",
+              "test 2 600 120 0.5");
           h.expectPanel(
-              "waiting-jobs",
-              "job, url IN (SELECT url FROM v_workflow_jobs WHERE queued_seconds > 60)",
-              "lint 1",
-              "test 1");
-          h.expectPanel(
-              "flaky-jobs",
-              "job, flaky_share, match(url, '/actions/runs/[0-9]+/job/[0-9]+$')",
-              "test 0.5 1");
+              "jobs",
+              "job, url IN (SELECT url FROM v_workflow_jobs WHERE is_flaky OR queued_seconds = 300),"
+                  + " match(url, '/actions/runs/[0-9]+/job/[0-9]+$')",
+              "lint 1 1",
+              "test 1 1");
         });
   }
 }

@@ -20,6 +20,8 @@ import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs all panels and explanations on two months of a company. */
 class PanelsOfHistoryIT {
@@ -188,16 +190,7 @@ class PanelsOfHistoryIT {
   @Test
   void theChartsAreTheTotalsOfTheirExplanations() {
     Map<String, String> year = with(ALL, "period", "year");
-    for (String name :
-        List.of(
-            "lead-time",
-            "time-to-first-review",
-            "time-to-merge",
-            "merged-without-review",
-            "run-time",
-            "queue-time",
-            "events",
-            "issue-lead-time")) {
+    for (String name : List.of("lead-time", "time-to-first-review", "time-to-merge", "events")) {
       Panel panel = Panels.all().get(name);
       List<List<String>> rows = database.read(panel.sql(), year);
       assertThat(rows).as(name).hasSize(1);
@@ -211,16 +204,10 @@ class PanelsOfHistoryIT {
     Map.of(
             "lead-time-parts",
             List.of("coding", "wait for the first review", "review", "deploy"),
-            "pull-requests",
-            List.of("opened", "merged", "closed unmerged"),
             "deployments",
             List.of("no known failure", "failed"),
-            "runs",
-            List.of("succeeded", "failed", "others"),
             "authors",
-            List.of("humans", "assisted", "agents", "bots"),
-            "issues",
-            List.of("created", "resolved"))
+            List.of("humans", "assisted", "agents", "bots"))
         .forEach(
             (name, series) -> {
               List<String> row = database.read(Panels.all().get(name).sql(), year).get(0);
@@ -234,6 +221,25 @@ class PanelsOfHistoryIT {
     for (List<String> bar : database.read(Panels.all().get("time-in-status").sql(), year)) {
       assertTotal("time-in-status", bar.get(1), with(year, "series", bar.get(0)));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          pull-requests | opened          | v_pull_requests | created_at  | author_kind <> 'bot'
+          pull-requests | closed unmerged | v_pull_requests | closed_at   | author_kind <> 'bot' AND state = 'closed'
+          runs          | succeeded       | v_workflow_runs | finished_at | conclusion = 'success'
+          runs          | failed          | v_workflow_runs | finished_at | conclusion = 'failure'
+          runs          | others          | v_workflow_runs | finished_at | conclusion NOT IN ('success', 'failure')
+          """)
+  void aSeriesWithoutAChartCountsItsFacts(
+      String metric, String series, String view, String time, String condition) {
+    String sql = "SELECT count() FROM %s WHERE %s >= '2026-01-05' AND %s";
+    String count = database.run(sql.formatted(view, time, condition)).get(0);
+    assertTotal(metric, count, with(ALL, "series", series));
   }
 
   /** A direct commit has a page, but is no entity. */

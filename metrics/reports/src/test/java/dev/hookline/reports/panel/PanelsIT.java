@@ -87,6 +87,15 @@ class PanelsIT {
       FROM v_accounts WHERE org = 'acme'
       """;
 
+  /** 300 jobs ran twice. The longer a job runs, the less it waits. Only j150 is flaky. */
+  private static final String JOBS =
+      """
+      INSERT INTO fact_workflow_jobs (org, row_id, job_id, job, conclusion, is_flaky, finished_at, run_seconds, queued_seconds, url)
+      SELECT 'large', number, number, concat('j', toString(j)), if(number = 150, 'failure', 'success'), number = 150,
+          '2026-02-10', 10 * j + run, 10 * (300 - j) + run, concat('run/', toString(number))
+      FROM (SELECT number, number % 300 AS j, intDiv(number, 300) AS run FROM numbers(600))
+      """;
+
   private static ClickHouseClient client;
   private static PanelReader reader;
 
@@ -99,7 +108,7 @@ class PanelsIT {
         .applyCatalog("acme", SimulatedDatabase.CATALOG)
         .reportDeployment("calm", END.minusSeconds(3_600))
         .computeFacts();
-    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, FINDINGS)
+    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, FINDINGS)
         .forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
@@ -222,9 +231,9 @@ class PanelsIT {
         for (Map<String, Cell> row : rows) {
           JsonNode explains = row.get("metric").value();
           if (explains.isTextual()) {
-            assertExplained(explains.asText(), now, row.get("value"), row.get("counts"));
-            if (choice.get(1).isEmpty() && !panel.equals("author-summary")) {
-              assertExplained(explains.asText(), before, row.get("before"), row.get("counts"));
+            assertExplained(explains.asText(), now, row.get("value").value());
+            if (choice.get(1).isEmpty()) {
+              assertExplained(explains.asText(), before, row.get("before").value());
             }
           }
         }
@@ -234,21 +243,39 @@ class PanelsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "pull-request-summary, 0, pull-requests, merged",
     "pull-request-summary, 1, time-to-first-review, median_working_seconds",
-    "pull-request-summary, 2, time-to-merge, median_working_seconds",
-    "pull-request-summary, 3, merged-without-review, without_review_share",
-    "ci-summary, 2, run-time, median_seconds",
-    "ci-summary, 3, queue-time, median_seconds",
-    "issue-summary, 0, issues, created",
-    "issue-summary, 2, issue-lead-time, median_seconds",
-    "pipeline-summary, 0, events, events"
+    "pull-request-summary, 2, time-to-merge, median_working_seconds"
   })
   void theTrendOfAHeadlineIsTheChartBelowIt(String summary, int row, String chart, String series) {
     PanelFilter filter = filter("acme", "team", "shop", "tz", "Asia/Kolkata", "period", "day");
     assertThat(rows(summary, filter).get(row).get("trend").value())
         .containsExactlyElementsOf(
             rows(chart, filter).stream().map(chartRow -> chartRow.get(series).value()).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pull-request-summary", "ci-summary", "issue-summary"})
+  void aPointOfATrendEqualsTheExplanationOfItsWeek(String summary) {
+    PanelFilter week = filter("acme", "team", "shop", "tz", "Asia/Kolkata", "at", "2026-02-09");
+    assertThat(rows(summary, filter("acme", "team", "shop", "tz", "Asia/Kolkata")))
+        .filteredOn(row -> row.get("metric").value().isTextual())
+        .isNotEmpty()
+        .allSatisfy(
+            row ->
+                assertExplained(
+                    row.get("metric").value().asText(), week, row.get("trend").value().get(1)));
+  }
+
+  @Test
+  void amongHundredsOfJobsTheWorstByEachMeasureAreListedAndLinkToTheirWorstRuns() {
+    List<Map<String, Cell>> rows = rows("jobs", filter("large"));
+
+    assertThat(rows.subList(0, 3))
+        .extracting(row -> texts(row, "job", "url"))
+        .containsExactly(
+            List.of("j150", "run/150"), List.of("j0", "run/300"), List.of("j299", "run/599"));
+    assertThat(rows.stream().map(row -> row.get("job").text())).contains("j15", "j284");
+    assertThat(table("jobs", filter("large")).notes()).containsExactly("Listed: 50 of 300 rows.");
   }
 
   @ParameterizedTest
@@ -346,18 +373,12 @@ class PanelsIT {
         .isEqualTo(Map.of("acme/store", 1L, "acme/lib", 92L));
   }
 
-  /** A share of a count, such as that of agents, leads to that count. */
-  private static void assertExplained(
-      String explains, PanelFilter filter, Cell value, Cell counts) {
+  private static void assertExplained(String explains, PanelFilter filter, JsonNode value) {
     String[] parts = (explains + ":").split(":", -1);
     Explanation explanation = Panels.explanations().get(parts[0]);
     Sql query = filter.bind(explanation.totalSql()).bind("series", parts[1]);
     double total = client.query(query).at("/data/0/total").asDouble();
-    if (explains.startsWith("authors:")) {
-      assertThat(counts.text()).as(explains).startsWith((long) total + " of ");
-    } else {
-      assertThat(value.value().asDouble()).as(explains).isEqualTo(total);
-    }
+    assertThat(value.asDouble()).as(explains).isEqualTo(total);
   }
 
   /** The four weeks before the end, unless the pairs of names and values say otherwise. */

@@ -38,7 +38,7 @@ import java.util.Map;
  */
 record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime) {
 
-  private static final Panel BY_WEEK = Panels.all().get("dora-over-time");
+  private static final Panel BY_WEEK = Panels.all().get("dora");
   private static final ZoneId UTC = ZoneId.of("UTC");
   private static final int FULL_WEEKS = 3;
   private static final Duration FACTS_TIMEOUT = Duration.ofMinutes(5);

@@ -146,11 +146,9 @@ class DemoIT {
     assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
     assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
 
-    JsonNode weeks = demo.at("/delivery/weeks");
-    assertThat(weeks).hasSize(4);
-    assertThat(weeks.findValues("deployments")).anyMatch(count -> count.asInt() > 0);
-    assertThat(weeks.findValues("changes")).anyMatch(count -> count.asInt() > 0);
-    assertThat(weeks.findValues("lead_time_seconds")).anyMatch(time -> time.asDouble() > 0);
+    List<JsonNode> values = demo.at("/delivery/weeks").findValues("value");
+    assertThat(values).hasSize(5);
+    assertThat(values.subList(0, 2)).allMatch(value -> value.asDouble() > 0);
     JsonNode leadTime = demo.at("/delivery/lead_time_seconds");
     double parts = 0;
     for (String part : List.of("coding", "pickup", "review", "deploy")) {

@@ -1,5 +1,5 @@
 -- title: Who writes the changes
--- order: 310
+-- order: 240
 -- chart: stacked
 -- unit: merged pull requests
 -- about: Merged pull requests by kind of author. Agents are coding agents such as Copilot. A human's pull request is assisted if a commit message names an AI assistant. The true number of assisted pull requests can be higher.

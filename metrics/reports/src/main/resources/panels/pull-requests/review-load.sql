@@ -1,5 +1,5 @@
 -- title: Review load
--- order: 330
+-- order: 280
 -- chart: table
 -- about: How each team's reviews are spread over its reviewers. A review counts for the team of the reviewer, or else of the service. The spread has the counts of the ten busiest reviewers, without their names.
 SELECT
