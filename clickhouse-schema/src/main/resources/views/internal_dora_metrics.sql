@@ -21,11 +21,10 @@ SELECT
     quantileExactInclusive(0.5)(recovery_seconds) AS recovery_median_seconds,
     countIf(is_rework) AS rework_deployments,
     rework_deployments / nullIf(deployments, 0) AS rework_rate,
-    uniqExactIf(service_hash, is_deployment) AS services,
     countIf(is_from_git) AS git_changes
 FROM
 (
-    SELECT ifNull(succeeded_at, created_at) AS at, true AS is_deployment, cityHash64(service) AS service_hash, NULL AS lead_seconds,
+    SELECT ifNull(succeeded_at, created_at) AS at, true AS is_deployment, NULL AS lead_seconds,
         failed, recovery_seconds, is_rework, false AS is_from_git
     FROM ${database}.fact_deployments FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
@@ -33,14 +32,14 @@ FROM
         AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR service = {service:String})
     UNION ALL
-    SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
+    SELECT ifNull(deployed_at, merged_at) AS at, false, lead_seconds, false, NULL, false, toBool(source = 'git')
     FROM ${database}.fact_changes FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
         AND ({service:String} = '' OR ifNull(service = {service:String}, has(services, {service:String})))
     UNION ALL
-    SELECT ifNull(deployed_at, merged_at) AS at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
+    SELECT ifNull(deployed_at, merged_at) AS at, false, lead_seconds, false, NULL, false, toBool(source = 'git')
     FROM ${database}.fact_shared_changes FINAL
     WHERE counted AND org = {org:String} AND at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
@@ -48,7 +47,7 @@ FROM
         AND {service:String} <> '' AND service = {service:String}
     UNION ALL
     SELECT least({from:DateTime64(3, 'UTC')} + toIntervalHour(12 * number), {to:DateTime64(3, 'UTC')} - toIntervalMillisecond(1)),
-        false, 0, NULL, false, NULL, false, false
+        false, NULL, false, NULL, false, false
     FROM numbers(toUInt64(greatest(0, 2 * dateDiff('day', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) + 3)))
     WHERE {from:DateTime64(3, 'UTC')} < {to:DateTime64(3, 'UTC')}
 )

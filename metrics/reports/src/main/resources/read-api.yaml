@@ -127,7 +127,7 @@ components:
         previous_value: {type: [number, "null"]}
         based_on: {type: string, description: "What was counted, or why there is no value."}
         verdict: {type: string, description: "worse, better, stalled, no shift or too little data. Empty if it was not tested."}
-        band: {type: string, description: "elite, high, medium or low, by DORA 2023. Empty if no band applies."}
+        band: {type: string, deprecated: true, description: "elite, high, medium or low, by DORA 2023. Empty unless a service is selected. The next minor release removes it."}
     Findings:
       type: object
       required: [org, warnings, computed_at, tested_series, series_with_too_little_data, findings]

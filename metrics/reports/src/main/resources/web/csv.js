@@ -21,7 +21,7 @@ function areTimestamps(values) {
 function header({ columns, rows }, i) {
   const { name, label, unit } = columns[i];
   const metric = columns.findIndex((column) =>
-    ["counts", "before", "verdict"].some((part) => name === `${column.name}_${part}`),
+    ["counts", "verdict"].some((part) => name === `${column.name}_${part}`),
   );
   if (metric >= 0) return `${columns[metric].label}, ${label}`;
   if (name === "deployment_frequency") return `${label} (per week)`;

@@ -48,7 +48,8 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   } else if (panel.chart === "value") {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {
-    card.append(folded(tableView(shown, panel.title)), metricLegend(shown) || "");
+    card.append(folded(tableView(shown, panel.title)));
+    card.append(metricLegend(card));
     if (panel.name === "teams") {
       card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));
     }

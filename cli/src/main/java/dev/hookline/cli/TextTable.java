@@ -44,15 +44,15 @@ public final class TextTable {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Hides links, and empty bands and verdicts. Metrics side by side show only their values. */
+  /** Hides links, and empty verdicts. Metrics side by side show only their values. */
   private static boolean isHidden(ResultTable table, int column) {
     String name = table.columns().get(column).name();
-    String trend = name.replaceFirst("_(counts|before|verdict)$", "_trend");
+    String trend = name.replaceFirst("_(counts|verdict)$", "_trend");
     return name.matches("link|.*_link")
         || (trend.endsWith("_trend")
             && table.columns().stream().anyMatch(other -> other.name().equals(trend)))
-        || (name.matches("band|verdict")
-            && table.rows().stream().allMatch(row -> row.get(column).value().asText().isEmpty()));
+        || (name.equals("verdict")
+            && table.rows().stream().allMatch(row -> row.get(column).text().isEmpty()));
   }
 
   private static String truncate(String text) {

@@ -94,7 +94,7 @@ abstract class FindingChecks {
     compute(hostile, shift, stall);
     console.open("org=acme&page=services&from=27d");
     assertThat(browser.texts("#panel-services [data-mark]")).hasSize(2);
-    assertThat(browser.texts("#panel-teams .verdict")).containsExactly("No shift found");
+    assertThat(browser.texts("#panel-teams .verdict")).isEmpty();
     browser.clickAt(
         """
         { const cell = document.querySelector("td:has([data-mark=worse])");
@@ -102,13 +102,14 @@ abstract class FindingChecks {
           const { x, y } = cell.getBoundingClientRect(); [x + 12, y + 12] }
         """);
 
-    browser.awaitText("#panel-dora", "Too little data to tell");
+    browser.awaitText("#panel-dora", "* Too little data to test");
     assertThat(browser.texts(".findings h3")).containsExactly("acme/shop", "acme/shop");
     assertThat(browser.texts("#panel-dora [data-mark]"))
         .zipSatisfy(
             List.of("Stalled", "Worse"),
             (text, word) -> assertThat(text).startsWith(word + " since " + since.getDayOfMonth()));
-    assertThat(browser.texts(".values > :has([data-mark]) .tag")).isEmpty();
+    assertThat(browser.texts(".values > :has([data-mark])"))
+        .noneMatch(text -> text.contains("Before"));
     console.assertAccessibleInBothThemes();
   }
 

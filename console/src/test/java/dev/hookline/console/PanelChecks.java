@@ -133,16 +133,11 @@ abstract class PanelChecks {
   }
 
   @Test
-  void ratesHaveCountsAndAServiceHasBands() {
+  void ratesHaveCounts() {
     console.open("page=delivery");
-    assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a (day|week|month)");
+    assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a week");
     assertThat(browser.texts("#panel-dora .counts").get(2)).matches("\\d+ of \\d+ deployments");
     assertThat(browser.texts("#panel-dora .note")).isEmpty();
-
-    browser.evaluate("document.forms.filters.service.focus()");
-    browser.type("acme/shop", Keys.ENTER);
-    browser.awaitText("#scope", "acme, service ");
-    browser.awaitText("#panel-dora .tag", "DORA 2023");
   }
 
   @Test
@@ -150,7 +145,6 @@ abstract class PanelChecks {
     console.open("org=acme&repo=acme/hostile");
     browser.awaitText("#panel-dora .note", "hookline catalog suggest");
     assertThat(browser.texts("#panel-dora strong")).containsOnly("–");
-    assertThat(browser.texts("#panel-dora .tag")).isEmpty();
 
     console.open("org=calm&explain=change-failure-rate");
     browser.awaitText("#panel-dora", "'incidents' in the catalog");
@@ -174,13 +168,11 @@ abstract class PanelChecks {
     assertThat(browser.texts("#panel-lead-time hookline-chart text")).containsOnlyOnce("so far");
     assertThat(browser.texts("#panel-lead-time tr.running:last-child")).hasSize(1);
     assertThat(browser.texts("#panel-dora .sparkline .running")).isNotEmpty();
-    assertThat(browser.texts("#panel-dora .legend").get(0)).contains("has not ended");
 
     console.open("to=" + LocalDate.parse(console.to()).minusDays(3).with(DayOfWeek.MONDAY));
     assertThat(browser.strings(paleBars)).containsOnly("false");
     assertThat(browser.texts("hookline-chart text")).doesNotContain("so far");
     assertThat(browser.texts(".running")).isEmpty();
-    assertThat(browser.texts("#panel-dora .legend").get(0)).doesNotContain("has not ended");
   }
 
   @Test
@@ -262,7 +254,8 @@ abstract class PanelChecks {
     if (panel.chart() == Panel.Chart.VALUE) {
       assertThat(browser.texts(card + " strong"))
           .zipSatisfy(rows, (shown, row) -> assertText(panel, shown, row.get(1)));
-      assertThat(browser.texts(card + " .counts").get(0)).isEqualToIgnoringCase(rows.get(0).get(2));
+      assertThat(browser.texts(card + " .counts").get(0))
+          .isEqualToIgnoringCase(table.rows().get(0).get(2).value().asText());
       return;
     }
     List<String> names = table.columns().stream().map(ResultTable.Column::name).toList();
@@ -271,16 +264,18 @@ abstract class PanelChecks {
             .flatMap(
                 row ->
                     IntStream.range(0, row.size())
-                        .filter(i -> hasText(names.get(i)))
+                        .filter(i -> hasText(names, names.get(i)))
                         .mapToObj(row::get))
             .toList();
-    assertThat(browser.texts(card + " :is(td:not(:has(.metric)), .metric strong, .metric .label)"))
+    assertThat(browser.texts(card + " :is(td:not(:has(.metric)), .metric strong)"))
         .as(card)
         .zipSatisfy(cells, (shown, cell) -> assertText(panel, shown, cell));
   }
 
-  private static boolean hasText(String column) {
-    return !column.matches("url|link|.*_(link|before|verdict|trend)");
+  private static boolean hasText(List<String> columns, String column) {
+    boolean isInTitle =
+        column.endsWith("_counts") && columns.contains(column.replace("_counts", ""));
+    return !isInTitle && !column.matches("url|link|.*_(link|verdict|trend)");
   }
 
   /** An age and a frequency change with the clock. */

@@ -122,6 +122,7 @@ class ReadApiIT {
         .containsExactly("per week", "seconds", "share", "seconds", "share");
     assertThat(metrics.at("/1/value").asDouble()).isPositive();
     assertThat(metrics.at("/1/previous_value").isNull()).isTrue();
+    assertThat(metrics.findValuesAsText("band")).as("without a service").containsOnly("");
   }
 
   @Test

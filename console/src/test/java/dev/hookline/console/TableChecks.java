@@ -100,11 +100,11 @@ abstract class TableChecks {
     show(
         """
         [["service"], ["link"], ...[["deployment_frequency", "NUMBER"], ["lead", "SECONDS"], ["failed", "SHARE"]]
-          .flatMap(([m, unit]) => [[m, unit], [m + "_counts"], [m + "_before", unit], [m + "_verdict"], [m + "_trend"]])]
+          .flatMap(([m, unit]) => [[m, unit], [m + "_counts"], [m + "_verdict"], [m + "_trend"]])]
         """,
         """
         ["no shift", "worse", "better", "too little data", ""].map(verdict =>
-          ["s", "service:s", ...[1, 2, 3].flatMap(() => [0.5, "of 12", 0.01, verdict, [[1, null, 2], ""]])])
+          ["s", "service:s", ...[1, 2, 3].flatMap(() => [0.5, "of 12", verdict, [[1, null, 2, 3], ""]])])
         """);
 
     assertThat(browser.texts("#panel-test th"))
@@ -112,18 +112,20 @@ abstract class TableChecks {
     assertThat(browser.texts("#panel-test .sparkline")).hasSize(15);
     assertThat(
             browser.strings(
-                "[...document.querySelectorAll('a[data-mark]')].map(a => a.text + a.dataset.sign)"))
-        .containsExactly("Worse-1", "Worse1", "Worse1", "Better1", "Better-1", "Better-1");
+                "[...document.querySelectorAll('a[data-mark]')].map(a => a.text.trim() + a.dataset.sign)"))
+        .containsExactly("Worse-1", "Also worse1", "Also worse1", "Better1", "Also better-1", "Also better-1");
     assertThat(browser.texts("#panel-test td:last-child .verdict"))
-        .containsExactly("Worse", "Better", "No shift", "Too little data");
-    assertThat(browser.texts("span.verdict:not([data-mark], [data-sign])")).hasSize(6);
+        .map(String::strip)
+        .containsExactly("Also worse", "Also better");
+    assertThat(browser.texts("#panel-test .untested")).hasSize(3);
+    assertThat(browser.texts("#panel-test .legend")).hasSize(1);
     assertThat(download().lines())
-        .contains("\"s\"" + ",0.5,\"of 12\",0.01,\"worse\"".repeat(3))
+        .contains("\"s\"" + ",0.5,\"of 12\",\"worse\"".repeat(3))
         .first()
         .asString()
         .contains(
             "\"Deployment frequency (per week)\"",
-            "\"Lead (seconds)\",\"Lead, counts\",\"Lead, before\"");
+            "\"Lead (seconds)\",\"Lead, counts\",\"Lead, verdict\"");
     console.assertAccessibleInBothThemes();
   }
 
@@ -160,7 +162,7 @@ abstract class TableChecks {
         import("./panel.js").then(({ panelCard }) => document.querySelector("main").append(
           panelCard({ name: "test", title: "Test", about: "A test.", chart: "table" }, { table: {
             notes: [],
-            columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|before|verdict)/, "").replace("_", " ") })),
+            columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|verdict)/, "").replace("_", " ") })),
             rows: (%s).map(row => row.map(cell =>
               Array.isArray(cell) ? { value: cell[0], text: cell[1] } : { value: cell, text: String(cell) })),
           } })))

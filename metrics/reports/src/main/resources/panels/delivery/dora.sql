@@ -1,10 +1,10 @@
 -- title: DORA metrics
 -- order: 110
 -- chart: value
--- about: How fast changes reach production, and how often they fail. Each number is compared with the previous period. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or a deployment during a failure. DORA's performance bands of 2023 are shown only for a single service.
+-- about: How fast changes reach production, and how often they fail. A difference from the previous period may be chance: only a colour marks a finding. A faded bar is a period that has not ended. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or a deployment during a failure. The recovery time and the rework rate are never tested for a shift.
 SELECT
     span, deployments, lead_time_median_seconds, change_failure_rate, recovery_median_seconds, rework_rate,
-    changes, failed_deployments, recoveries, rework_deployments, deployment_days, services,
+    changes, failed_deployments, recoveries, rework_deployments,
     (SELECT toUnixTimestamp(hour) FROM internal_first_events WHERE org = {org:String}) AS first_event,
     (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) AS failure_signs,
     git_changes,

@@ -5,8 +5,8 @@
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Created', 'issues:created', 'issues', countIf(NOT is_resolution)) AS created,
-    ('Resolved', 'issues:resolved', 'issues', countIf(is_resolution)) AS resolved,
+    ('Created issues', 'issues:created', '', countIf(NOT is_resolution)) AS created,
+    ('Resolved issues', 'issues:resolved', '', countIf(is_resolution)) AS resolved,
     ('Lead time of issues', 'issue-lead-time', 'issue',
         quantileExactInclusiveIf(0.5)(lead_seconds, is_resolution), countIf(is_resolution AND lead_seconds IS NOT NULL)) AS median_seconds,
     ('Cycle time of issues', 'issue-cycle-time', 'issue',

@@ -5,13 +5,11 @@
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Merged', 'pull-requests:merged', 'pull requests', countIf(is_merge)) AS merged,
+    ('Merged pull requests', 'pull-requests:merged', 'without those of bots', countIf(is_merge)) AS merged,
     ('Wait for the first review', 'time-to-first-review', 'pull request',
-        quantileExactInclusiveIf(0.5)(pickup_working_seconds, NOT is_merge), countIf(NOT is_merge),
-        quantileExactInclusiveIf(0.5)(pickup_seconds, NOT is_merge)) AS first_review_working_seconds,
+        quantileExactInclusiveIf(0.5)(pickup_working_seconds, NOT is_merge), countIf(NOT is_merge)) AS first_review_working_seconds,
     ('Time to merge', 'time-to-merge', 'pull request',
-        quantileExactInclusiveIf(0.5)(pickup_working_seconds + review_working_seconds, is_merge), countIf(is_merge),
-        quantileExactInclusiveIf(0.5)(pickup_seconds + review_seconds, is_merge)) AS merge_working_seconds,
+        quantileExactInclusiveIf(0.5)(pickup_working_seconds + review_working_seconds, is_merge), countIf(is_merge)) AS merge_working_seconds,
     ('Merged without review', 'merged-without-review', 'pull request',
         avgOrNullIf(first_review_at IS NULL AND reviews = 0, is_merge), countIf(is_merge)) AS without_review_share
 FROM v_pull_requests

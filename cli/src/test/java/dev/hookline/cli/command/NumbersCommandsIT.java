@@ -148,7 +148,7 @@ class NumbersCommandsIT {
         List.of("panel dora", "panel deployments", "explain change-failure-rate")) {
       assertThat(lastWeek(command + " --org=stark --service=orders"))
           .contains("Failures are unknown", "'incidents' in the catalog", "api.md")
-          .doesNotContain("0 %", "elite");
+          .doesNotContain("0 %");
     }
   }
 
@@ -160,24 +160,23 @@ class NumbersCommandsIT {
   }
 
   @Test
-  void aRateHasItsCountsAndSeveralServicesHaveNoBand() {
+  void aRateHasItsCounts() {
     assertThat(lastWeek("panel dora --org=wayne"))
         .containsPattern("Deployment frequency +5 a week +5 deployments")
         .containsPattern("Change failure rate +20 % +1 of 5 deployments")
         .contains("0 of 1 failure recovered")
-        .doesNotContainPattern(" (low|medium|high|elite) ")
         .doesNotContain("Failures are unknown", "No production deployment");
     assertThat(lastWeek("explain deployment-frequency --org=wayne"))
         .startsWith("Deployment frequency: 5 a week, 5 deployments\n");
   }
 
   @Test
-  void oneServiceHasItsOwnNumbersAndBands() {
+  void oneServiceHasItsOwnNumbers() {
     assertThat(lastWeek("panel dora --org=wayne --service=orders"))
-        .contains("wayne, service orders", "band (DORA 2023)")
-        .containsPattern("Change failure rate +25 % +1 of 4 deployments.* low ");
+        .contains("wayne, service orders")
+        .containsPattern("Change failure rate +25 % +1 of 4 deployments");
     assertThat(lastWeek("panel dora --org=wayne --service=search"))
-        .containsPattern("Change failure rate +0 % +0 of 1 deployment .* elite ");
+        .containsPattern("Change failure rate +0 % +0 of 1 deployment ");
     assertFails("did you mean orders?", "panel", "dora", "--org=wayne", "--service=order");
     assertFails("--service: these numbers are only about", "panel", "audits", "--service=orders");
     assertThat(lastWeek("panel services --org=wayne"))

@@ -84,13 +84,13 @@ public record Cell(JsonNode value, String text) {
     };
   }
 
-  /** Formats a series as a sparkline. A missing value leaves a gap. */
+  /** Formats a series as a sparkline. A missing value leaves a gap, and so do only zeros. */
   static Cell trend(List<JsonNode> values) {
     double max = values.stream().mapToDouble(JsonNode::asDouble).reduce(0, Math::max);
     StringBuilder bars = new StringBuilder();
     for (JsonNode value : values) {
-      int height = max == 0 ? 0 : (int) Math.round(value.asDouble() / max * (BARS.length() - 1));
-      bars.append(value.isNull() ? ' ' : BARS.charAt(height));
+      int height = (int) Math.round(value.asDouble() / max * (BARS.length() - 1));
+      bars.append(value.isNull() || max == 0 ? ' ' : BARS.charAt(height));
     }
     return new Cell(JsonNodeFactory.instance.arrayNode().addAll(values), bars.toString());
   }

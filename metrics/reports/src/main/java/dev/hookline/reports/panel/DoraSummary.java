@@ -5,11 +5,9 @@ import static dev.hookline.reports.panel.DoraMetric.DEPLOYMENT_FREQUENCY;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.Headline.Measurement;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +16,7 @@ import java.util.stream.Stream;
 
 /** The DORA metrics as headlines. A metric that lacks data has a note instead of a value. */
 final class DoraSummary {
+  private static final double DAY = 86_400;
   private static final String GIT_NOTE =
       "Changes imported from git count from each commit's author date. A squash hides coding and"
           + " review time, and a lightweight tag hides the wait after its commit. So the real lead"
@@ -28,10 +27,9 @@ final class DoraSummary {
   private final JsonNode previous;
   private final Function<String, List<JsonNode>> trendOfColumn;
   private final PanelFilter filter;
-  private final DeploymentFrequency frequency;
 
-  /** DORA's bands apply to a whole service. A team filter leaves only some of its deployments. */
-  private final boolean hasBands;
+  /** The days of the range that count: those since the first event, until now, and at least 7. */
+  private final double days;
 
   /**
    * Takes the rows of the selected range and of the previous range.
@@ -45,11 +43,18 @@ final class DoraSummary {
       PanelFilter filter,
       Instant now) {
     this.total = total;
-    this.previous = previous;
+    boolean isCovered =
+        total.path("first_event").asLong() <= filter.previousFrom().getEpochSecond();
+    this.previous = isCovered ? previous : NullNode.instance;
     this.trendOfColumn = trendOfColumn;
     this.filter = filter;
-    this.frequency = DeploymentFrequency.of(filter, total.path("first_event").asLong(), now);
-    this.hasBands = total.path("services").asLong() == 1 && filter.team().isEmpty();
+    long from = Math.max(filter.from().getEpochSecond(), total.path("first_event").asLong());
+    long until = Math.min(filter.to().getEpochSecond(), now.getEpochSecond());
+    this.days = Math.min(days(filter.from(), filter.to()), Math.max(7, (until - from) / DAY));
+  }
+
+  private static double days(Instant from, Instant to) {
+    return Math.max(1, to.getEpochSecond() - from.getEpochSecond()) / DAY;
   }
 
   /** Takes the rows of the panel dora. */
@@ -67,7 +72,7 @@ final class DoraSummary {
   }
 
   /** Returns a row for each metric. */
-  ResultTable table(Map<String, Cell> verdicts) {
+  ResultTable table(Map<String, JsonNode> verdicts) {
     return new ResultTable(
         Headline.columns(filter),
         Stream.of(DoraMetric.values()).map(metric -> headline(metric).row(verdicts)).toList(),
@@ -97,7 +102,9 @@ final class DoraSummary {
     Headline headline = headline(metric);
     return switch (metric) {
       case DEPLOYMENT_FREQUENCY ->
-          result.with(headline.current().cell().text() + ", " + headline.counts(), List.of());
+          result.with(
+              Scale.PER_WEEK.cell(headline.current().value()).text() + ", " + headline.counts(),
+              List.of());
       case LEAD_TIME -> result.with(result.total(), gitNotes());
       default -> result;
     };
@@ -105,49 +112,36 @@ final class DoraSummary {
 
   Headline headline(DoraMetric metric) {
     Explanation explanation = metric.explanation();
-    Measurement current = measure(metric, total, frequency.weeks());
+    Measurement current = measure(metric, total, days);
     return new Headline(
-        new Cell(TextNode.valueOf(explanation.metric()), explanation.title()),
+        explanation.metric(),
+        explanation.title(),
         explanation.unit(),
         current,
-        measure(metric, previous, frequency.previousWeeks()),
+        measure(metric, previous, days(filter.previousFrom(), filter.from())),
         MissingData.of(metric, total).map(missing -> missing.label).orElse(counts(metric, current)),
-        band(metric, current.cell().value()),
-        trend(metric));
+        trendOfColumn.apply(metric.valueColumn));
   }
 
-  /** Formats no value: a table of 200 services has tens of thousands of them. */
-  private List<JsonNode> trend(DoraMetric metric) {
-    List<JsonNode> values = trendOfColumn.apply(metric.valueColumn);
-    if (MissingData.of(metric, total).isPresent()) {
-      return Collections.nCopies(values.size(), NullNode.instance);
+  private Measurement measure(DoraMetric metric, JsonNode row, double daysOfRow) {
+    JsonNode value = row.path(metric.valueColumn);
+    if (!value.isNumber() || MissingData.of(metric, total).isPresent()) {
+      return Measurement.UNKNOWN;
     }
-    return metric == DEPLOYMENT_FREQUENCY
-        ? values.stream().<JsonNode>map(value -> DoubleNode.valueOf(value.asDouble())).toList()
-        : values;
-  }
-
-  private Measurement measure(DoraMetric metric, JsonNode row, double weeks) {
-    Cell cell =
-        row.hasNonNull(metric.valueColumn)
-            ? cell(metric, row.get(metric.valueColumn), weeks)
-            : Cell.none();
-    return new Measurement(cell, row.path(metric.objectsColumn).asLong());
-  }
-
-  private Cell cell(DoraMetric metric, JsonNode value, double weeks) {
-    if (MissingData.of(metric, total).isPresent()) {
-      return Cell.none();
-    }
-    return metric == DEPLOYMENT_FREQUENCY
-        ? DeploymentFrequency.cell(value.asDouble(), weeks)
-        : Cell.of(value, metric.explanation().unit());
+    return new Measurement(
+        metric == DEPLOYMENT_FREQUENCY
+            ? DoubleNode.valueOf(value.asDouble() / (daysOfRow / 7))
+            : value,
+        row.path(metric.objectsColumn).asLong());
   }
 
   private String counts(DoraMetric metric, Measurement current) {
+    boolean isShortened = Math.ceil(days) < Math.round(days(filter.from(), filter.to()));
     long failures = total.path("failed_deployments").asLong();
     return switch (metric) {
-      case DEPLOYMENT_FREQUENCY -> Cell.count(current.objects(), "deployment") + frequency.suffix();
+      case DEPLOYMENT_FREQUENCY ->
+          Cell.count(current.objects(), "deployment")
+              + (isShortened ? " in " + Numbers.count(Math.ceil(days)) + " days" : "");
       case LEAD_TIME -> current.describe(ColumnUnit.SECONDS, "change");
       case CHANGE_FAILURE_RATE, REWORK_RATE -> current.describe(ColumnUnit.SHARE, "deployment");
       case RECOVERY_TIME ->
@@ -157,16 +151,5 @@ final class DoraSummary {
                   .formatted(
                       Numbers.count((double) current.objects()), Cell.count(failures, "failure"));
     };
-  }
-
-  private String band(DoraMetric metric, JsonNode value) {
-    if (!hasBands || !value.isNumber()) {
-      return "";
-    }
-    if (metric != DEPLOYMENT_FREQUENCY) {
-      return metric.band(value.asDouble());
-    }
-    double deploymentDaysPerWeek = total.path("deployment_days").asDouble() / frequency.weeks();
-    return frequency.isFirstWeek() ? "" : metric.band(deploymentDaysPerWeek);
   }
 }

@@ -1,18 +1,20 @@
 package dev.hookline.reports.panel;
 
+import static dev.hookline.reports.panel.ColumnUnit.WORKING_SECONDS;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.reports.panel.Headline.Measurement;
 import dev.hookline.reports.panel.ResultTable.Column;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Turns the rows of internal_dora_groups into one row for each service or team, sorted by name. "no
@@ -26,72 +28,73 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
   static final int MAX_PERIODS = 32;
 
   private static final String FIRST_REVIEW = "first_review_median_seconds";
-  private static final Explanation EXPLANATION = Panels.explanations().get("time-to-first-review");
   private static final Comparator<String> ORDER =
       Comparator.<String, Boolean>comparing(PanelFilter.NO_TEAM::equals)
           .thenComparing(Comparator.naturalOrder());
 
-  /** The rows of one service or team. A range without activity has a missing node. */
-  private record Group(JsonNode total, JsonNode previous) {}
-
   ResultTable table(JsonNode data, Verdicts verdicts) {
-    Map<String, ObjectNode> spansByName = new TreeMap<>(ORDER);
+    Map<String, List<Headline>> metricsByName = new TreeMap<>(ORDER);
     for (JsonNode row : data) {
-      spansByName
-          .computeIfAbsent(row.path(kind).asText(), name -> JsonNodeFactory.instance.objectNode())
-          .set(row.path("span").asText(), row);
+      // A name that was active only in the previous range gets a row without values.
+      if (row.path("span").asText().equals("total")) {
+        metricsByName.put(row.path(kind).asText(), metrics(row));
+      } else {
+        metricsByName.computeIfAbsent(row.path(kind).asText(), name -> metrics(NullNode.instance));
+      }
+    }
+    List<Column> columns = new ArrayList<>(List.of(Column.text(kind), Column.text("link")));
+    List<Scale> scales = new ArrayList<>();
+    for (Headline metric : metrics(NullNode.instance)) {
+      int index = scales.size();
+      columns.addAll(columns(metric));
+      Stream<Headline> column = metricsByName.values().stream().map(row -> row.get(index));
+      scales.add(metric.scale(column.map(cell -> cell.current().value())));
     }
     List<List<Cell>> rows = new ArrayList<>();
-    for (String name : spansByName.keySet()) {
-      Group group =
-          new Group(spansByName.get(name).path("total"), spansByName.get(name).path("before"));
-      DoraSummary summary =
-          new DoraSummary(group.total, group.previous, column -> trend(group, column), filter, now);
+    for (String name : metricsByName.keySet()) {
       List<Cell> row = new ArrayList<>(List.of(Cell.of(name), Cell.of(kind + ":" + name)));
-      for (DoraMetric metric : DoraMetric.values()) {
-        row.addAll(summary.headline(metric).compactCells(verdicts.of(name)));
-        if (metric == DoraMetric.LEAD_TIME) {
-          row.addAll(firstReview(group).compactCells(verdicts.of(name)));
-        }
+      for (int i = 0; i < scales.size(); i++) {
+        row.addAll(metricsByName.get(name).get(i).cells(verdicts.of(name), scales.get(i)));
       }
       rows.add(row);
     }
-    return new ResultTable(columns(), rows);
+    return new ResultTable(columns, rows);
   }
 
-  private List<Column> columns() {
-    List<Column> columns = new ArrayList<>(List.of(Column.text(kind), Column.text("link")));
-    for (DoraMetric metric : DoraMetric.values()) {
-      columns.addAll(Headline.compactColumns(metric.explanation()));
-      if (metric == DoraMetric.LEAD_TIME) {
-        columns.addAll(Headline.compactColumns(EXPLANATION));
-      }
-    }
-    return columns;
+  private static List<Column> columns(Headline headline) {
+    String name = headline.metric().replace('-', '_');
+    return List.of(
+        new Column(name, headline.title().toLowerCase(Locale.ROOT), headline.unit()),
+        new Column(name + "_counts", "based on", null),
+        new Column(name + "_verdict", "finding", null),
+        new Column(name + "_trend", "trend", null));
   }
 
-  private List<JsonNode> trend(Group group, String column) {
-    JsonNode values = group.total.path(column + "_trend");
+  /** Returns the DORA metrics, with the wait for the first review after the lead time. */
+  private List<Headline> metrics(JsonNode total) {
+    DoraSummary summary =
+        new DoraSummary(total, NullNode.instance, column -> trend(total, column), filter, now);
+    Measurement wait =
+        new Measurement(total.path(FIRST_REVIEW), total.path("pull_requests").asLong());
+    Headline firstReview =
+        new Headline(
+            "time-to-first-review",
+            "Wait for the first review",
+            WORKING_SECONDS,
+            wait,
+            Measurement.UNKNOWN,
+            wait.describe(WORKING_SECONDS, "review"),
+            trend(total, FIRST_REVIEW));
+    List<Headline> metrics =
+        new ArrayList<>(Stream.of(DoraMetric.values()).map(summary::headline).toList());
+    metrics.add(2, firstReview);
+    return metrics;
+  }
+
+  private List<JsonNode> trend(JsonNode total, String column) {
+    JsonNode values = total.path(column + "_trend");
     return IntStream.range(0, Math.min(MAX_PERIODS, filter.periods().size()))
         .mapToObj(period -> values.has(period) ? values.get(period) : NullNode.instance)
         .toList();
-  }
-
-  private Headline firstReview(Group group) {
-    Measurement current = measureFirstReview(group.total);
-    return new Headline(
-        Cell.of(EXPLANATION.metric()),
-        EXPLANATION.unit(),
-        current,
-        measureFirstReview(group.previous),
-        current.describe(EXPLANATION.unit(), "review"),
-        "",
-        trend(group, FIRST_REVIEW));
-  }
-
-  private static Measurement measureFirstReview(JsonNode row) {
-    return new Measurement(
-        row.has(FIRST_REVIEW) ? Cell.of(row.get(FIRST_REVIEW), EXPLANATION.unit()) : Cell.none(),
-        row.path("pull_requests").asLong());
   }
 }

@@ -1,30 +1,31 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One metric in the selected range, compared with the previous range.
  *
- * @param metric the text is the title. The value names the explanation, such as {@code issues} or
- *     {@code issues:created}, and is null if there is no explanation
+ * @param metric names the explanation, such as {@code issues:created}; empty if there is none
  * @param counts what the value is based on, or why there is no value
- * @param band a DORA performance band, such as {@code elite}; empty if no band applies
  * @param trend the value of each period of the selected range
  */
 record Headline(
-    Cell metric,
+    String metric,
+    String title,
     ColumnUnit unit,
     Measurement current,
     Measurement previous,
     String counts,
-    String band,
     List<JsonNode> trend) {
+  private static final int FEW_OBJECTS = 5;
 
   /** Returns the columns of a value panel. */
   static List<Column> columns(PanelFilter filter) {
@@ -34,65 +35,52 @@ record Headline(
         new Column("counts", "based on", null),
         new Column("before", "before (" + filter.previousDays() + ")", ColumnUnit.NUMBER),
         new Column("verdict", "finding", null),
-        new Column("band", "band (DORA 2023)", null),
         Column.text("trend"));
   }
 
   /** The value of a metric in one range, and the number of objects that it is computed from. */
-  record Measurement(Cell cell, long objects) {
+  record Measurement(JsonNode value, long objects) {
+    static final Measurement UNKNOWN = new Measurement(NullNode.instance, 0);
 
-    /**
-     * Says what the value is based on, such as {@code median of 12 runs}.
-     *
-     * @param words the noun for the objects; for a count, the whole phrase
-     */
-    String describe(ColumnUnit unit, String words) {
-      if (unit == ColumnUnit.NUMBER) {
-        return cell.value().isNull() ? "not known" : words;
-      }
-      if (objects == 0) {
-        return "no " + words + "s";
-      }
-      double share = cell.value().asDouble();
-      String part = unit == ColumnUnit.SHARE ? Numbers.count(Math.rint(share * objects)) : "median";
-      return part + " of " + Cell.count(objects, words);
+    /** Says what a median or a share is based on, such as {@code median of 12 runs}. */
+    String describe(ColumnUnit unit, String noun) {
+      return (objects == 0 ? "no" : basis(unit)) + " " + noun + (objects == 1 ? "" : "s");
+    }
+
+    private String basis(ColumnUnit unit) {
+      String part = Numbers.count(Math.rint(value.asDouble() * objects));
+      return (unit == ColumnUnit.SHARE ? part : "median")
+          + " of "
+          + Numbers.count((double) objects);
     }
   }
 
-  /**
-   * Returns a cell for each of {@link #columns}. A metric that got worse has no band.
-   *
-   * @param verdicts of {@link Verdicts}
-   */
-  List<Cell> row(Map<String, Cell> verdicts) {
-    Cell verdict = verdict(verdicts);
-    Cell rating =
-        band.isEmpty() || List.of("worse", "stalled").contains(verdict.value().asText())
-            ? Cell.of("")
-            : new Cell(TextNode.valueOf(band), band + " performer");
+  /** Returns a cell for each of {@link #columns}, given what {@link Verdicts} has read. */
+  List<Cell> row(Map<String, JsonNode> verdicts) {
+    JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
+    Scale scale = scale(Stream.of(current.value, previous.value, verdict.path("value")));
+    Cell before = scale.cell(previous.value);
+    if (verdict.hasNonNull("value")) {
+      // A finding compares two values of its own. The previous value could contradict them.
+      before = new Cell(previous.value, Cell.none().text());
+    } else if (unit != ColumnUnit.NUMBER
+        && previous.objects > 0
+        && previous.objects < FEW_OBJECTS) {
+      before = new Cell(previous.value, before.text() + " (" + previous.basis(unit) + ")");
+    }
+    Cell name = new Cell(TextNode.valueOf(metric), title);
+    Cell finding = Verdicts.cell(verdict, scale);
     return List.of(
-        metric, current.cell, Cell.of(counts), previous.cell, verdict, rating, Cell.trend(trend));
+        name, scale.cell(current.value), Cell.of(counts), before, finding, Cell.trend(trend));
   }
 
-  private Cell verdict(Map<String, Cell> verdicts) {
-    return verdicts.getOrDefault(metric.value().asText(), Cell.of(""));
+  /** Returns the value, counts, verdict and trend for a table whose column has this scale. */
+  List<Cell> cells(Map<String, JsonNode> verdicts, Scale scale) {
+    Cell finding = Verdicts.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
+    return List.of(scale.cell(current.value), Cell.of(counts), finding, Cell.trend(trend));
   }
 
-  /** Returns the columns of a metric in a table that shows several metrics side by side. */
-  static List<Column> compactColumns(Explanation metric) {
-    String name = metric.metric().replace('-', '_');
-    ColumnUnit unit = metric.unit();
-    return List.of(
-        new Column(name, metric.title().toLowerCase(Locale.ROOT), unit),
-        new Column(name + "_counts", "based on", null),
-        new Column(name + "_before", "before", unit),
-        new Column(name + "_verdict", "finding", null),
-        new Column(name + "_trend", "trend", null));
-  }
-
-  /** Returns a cell for each of {@link #compactColumns}. */
-  List<Cell> compactCells(Map<String, Cell> verdicts) {
-    return List.of(
-        current.cell, Cell.of(counts), previous.cell, verdict(verdicts), Cell.trend(trend));
+  Scale scale(Stream<JsonNode> values) {
+    return metric.equals("deployment-frequency") ? Scale.PER_WEEK : Scale.of(unit, values);
   }
 }

@@ -1,34 +1,36 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What the findings say about the metrics of services, teams or the organisation.
  *
  * <p>A verdict's value is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or
- * {@code too little data}. Its text adds the date. A metric that was not tested has no verdict.
+ * {@code too little data}. Only a finding is written out, with its date and its two values.
  */
 final class Verdicts {
   // The last row of a metric wins. A range that ends before a shift or the tested weeks has no row.
   private static final String QUERY =
       """
-      SELECT subject, metric, verdict, text FROM (
-        SELECT subject_kind, subject, metric, verdict, if(verdict = 'no shift', 'no shift found', 'too little data to tell') AS text
+      SELECT subject, metric, verdict, day, previous_value, value FROM (
+        SELECT subject_kind, subject, metric, verdict, '' AS day, NULL AS previous_value, NULL AS value
         FROM internal_series
         WHERE org = {org:String} AND verdict <> 'shift' AND computed_at - toIntervalWeek(26) < {to:DateTime64(3, 'UTC')}
         UNION ALL
         SELECT subject_kind, subject, metric, multiIf(kind = 'stall', 'stalled', is_worse, 'worse', 'better') AS verdict,
-          concat(verdict, ' since ', trimLeft(formatDateTime(since_day, '%e %b')))
+          trimLeft(formatDateTime(since_day, '%e %b')), previous_value, value
         FROM internal_findings(org = {org:String}, tz = {tz:String})
-        WHERE kind IN ('shift', 'stall') AND since < {to:DateTime64(3, 'UTC')})
+        WHERE kind IN ('shift', 'stall') AND since_day + (kind = 'stall') <= toDate({to:DateTime64(3, 'UTC')} - toIntervalSecond(1), {tz:String}))
       WHERE subject_kind = {kind:String}
       ORDER BY indexOf(['better', 'worse', 'stalled'], verdict)
       """;
 
-  private final Map<String, Map<String, Cell>> bySubject = new HashMap<>();
+  private final Map<String, Map<String, JsonNode>> bySubject = new HashMap<>();
 
   /**
    * Reads the verdicts. There are none if the filter leaves only a part of each subject, because
@@ -44,12 +46,12 @@ final class Verdicts {
     for (JsonNode row : clickhouse.query(filter.bind(QUERY).bind("kind", kind)).path("data")) {
       bySubject
           .computeIfAbsent(row.path("subject").asText(), subject -> new HashMap<>())
-          .put(row.path("metric").asText(), new Cell(row.get("verdict"), row.get("text").asText()));
+          .put(row.path("metric").asText(), row);
     }
   }
 
   /** Reads the verdicts about what a filter selects, by the name of the metric's explanation. */
-  static Map<String, Cell> ofFilter(ClickHouseClient clickhouse, PanelFilter filter) {
+  static Map<String, JsonNode> ofFilter(ClickHouseClient clickhouse, PanelFilter filter) {
     if (!filter.service().isEmpty()) {
       return new Verdicts(clickhouse, filter, "service").of(filter.service());
     }
@@ -59,7 +61,26 @@ final class Verdicts {
   }
 
   /** Returns the verdicts about one subject, by the name of the metric's explanation. */
-  Map<String, Cell> of(String subject) {
+  Map<String, JsonNode> of(String subject) {
     return bySubject.getOrDefault(subject, Map.of());
+  }
+
+  /** Puts a verdict into words. The two values of a stall are its gap and the usual gap. */
+  static Cell cell(JsonNode row, Scale scale) {
+    String verdict = row.path("verdict").asText();
+    String since = verdict + " since " + row.path("day").asText();
+    JsonNode from = row.path("previous_value");
+    JsonNode to = row.path("value");
+    Scale gap = Scale.of(ColumnUnit.SECONDS, Stream.of(to));
+    String text =
+        switch (verdict) {
+          case "worse", "better" ->
+              since + ": from " + scale.amount(from) + " to " + scale.cell(to).text();
+          case "stalled" ->
+              since + ": a gap of " + gap.cell(to).text() + ", usually " + gap.cell(from).text();
+          case "too little data" -> "not tested";
+          default -> "";
+        };
+    return new Cell(TextNode.valueOf(verdict), text);
   }
 }

@@ -183,7 +183,7 @@ class PanelsOfHistoryIT {
         .startsWith("before")
         .containsSequence(early.subList(1, early.size() - 1));
     assertThat(database.run("SELECT toUnixTimestamp(toStartOfHour(min(event_time))) FROM v_events"))
-        .containsExactly(early.get(12));
+        .containsExactly(early.get(10));
   }
 
   /** All of the time is in one year, so the charts have one row. */

@@ -59,7 +59,7 @@ class CellTest {
   void aTrendHasGapsWhereThereIsNoValue() throws Exception {
     assertThat(Cell.trend(json("[0, null, 5, 10]").valueStream().toList()).text())
         .isEqualTo("▁ ▅█");
-    assertThat(Cell.trend(json("[0, 0]").valueStream().toList()).text()).isEqualTo("▁▁");
+    assertThat(Cell.trend(json("[0, 0]").valueStream().toList()).text()).isBlank();
   }
 
   private static String text(String value, String type) throws Exception {

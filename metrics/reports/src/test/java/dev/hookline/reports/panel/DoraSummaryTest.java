@@ -2,10 +2,11 @@ package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,15 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DoraSummaryTest {
 
   @ParameterizedTest
-  @CsvSource({
-    "21, 3 a day",
-    "13.5, 13.5 a week",
-    "1, 1 a week",
-    "0.5, 2.2 a month",
-    "0.01, 0.5 a year"
-  })
-  void aFrequencyHasTheUnitInWhichItIsEasyToRead(double perWeek, String text) {
-    assertThat(DeploymentFrequency.format(perWeek)).isEqualTo(text);
+  @CsvSource({"21, 21 a week", "1, 1 a week", "0.5, 0.5 a week", "0.019, 0.02 a week"})
+  void aFrequencyIsAlwaysPerWeekAndNeverRoundedToZero(double perWeek, String text) {
+    assertThat(Scale.PER_WEEK.cell(DoubleNode.valueOf(perWeek)).text()).isEqualTo(text);
   }
 
   @ParameterizedTest
@@ -37,36 +32,63 @@ class DoraSummaryTest {
   void theTimeBeforeTheFirstEventAndTheFutureDoNotLowerTheFrequency(
       String firstEvent, String now, String value, String before, String counts)
       throws IOException {
-    List<Cell> frequency = frequency(firstEvent, now, "");
+    List<Cell> frequency = summary(firstEvent, now).table(Map.of()).rows().get(0);
     assertThat(frequency.get(1).text()).isEqualTo(value);
     assertThat(frequency.get(2).text()).isEqualTo(counts);
     assertThat(frequency.get(3).text()).isEqualTo(before);
   }
 
   @ParameterizedTest
-  @CsvSource({"2025-01-01, '', high performer", "2025-01-01, core, –", "2026-03-29, '', –"})
-  void theFrequencyHasNoBandForATeamOrInTheFirstWeek(String firstEvent, String team, String band)
-      throws IOException {
-    assertThat(frequency(firstEvent, "2026-03-30", team).get(5).text()).isEqualTo(band);
+  @CsvSource({
+    "2025-01-01, 3300, 30, 1.2 h, 0.9 h",
+    "2025-01-01, 604800, 1, 0.05 d, 7 d (median of 1)",
+    "2026-02-16, 3300, 30, 1.2 h, –"
+  })
+  void thePreviousValueHasTheSameUnitAndSaysIfItRestsOnLittle(
+      String firstEvent, int seconds, int changes, String value, String before) throws IOException {
+    String rows =
+        """
+        [{"span": "total", "first_event": %d, "lead_time_median_seconds": 4320, "changes": 9},
+         {"span": "before", "lead_time_median_seconds": %d, "changes": %d}]
+        """
+            .formatted(day(firstEvent).getEpochSecond(), seconds, changes);
+    Instant now = day("2026-03-30");
+    PanelFilter filter = PanelFilter.of("acme", day("2026-03-02"), now);
+    List<Cell> leadTime =
+        DoraSummary.of(new ObjectMapper().readTree(rows), filter, now)
+            .table(Map.of())
+            .rows()
+            .get(1);
+    assertThat(leadTime.get(1).text()).isEqualTo(value);
+    assertThat(leadTime.get(3).text()).isEqualTo(before);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "DEPLOYMENT_FREQUENCY, 5, elite",
-    "DEPLOYMENT_FREQUENCY, 0.2, low",
-    "LEAD_TIME, 86399, elite",
-    "LEAD_TIME, 86400, high",
-    "CHANGE_FAILURE_RATE, 0.15, medium",
-    "RECOVERY_TIME, 604800, low",
-    "REWORK_RATE, 0, ''"
+    "worse, 6, 2, –, worse since 2 Feb: from 6 to 2 a week",
+    "stalled, 43200, 864000, –, 'stalled since 2 Feb: a gap of 10 d, usually 0.5 d'",
+    "no shift, null, null, 1 a week, ''",
+    "too little data, null, null, 1 a week, not tested"
   })
-  void theBandsAreThoseOf2023(DoraMetric metric, double value, String band) {
-    assertThat(metric.band(value)).isEqualTo(band);
+  void aFindingShowsItsOwnTwoValuesInsteadOfThePreviousOne(
+      String verdict, String from, String to, String before, String text) throws IOException {
+    String json =
+        "{\"verdict\": \"%s\", \"day\": \"2 Feb\", \"previous_value\": %s, \"value\": %s}";
+    JsonNode row = new ObjectMapper().readTree(json.formatted(verdict, from, to));
+    List<Cell> frequency =
+        summary("2025-01-01", "2026-03-30")
+            .table(Map.of("deployment-frequency", row))
+            .rows()
+            .get(0);
+    assertThat(frequency.get(3).text()).isEqualTo(before);
+    assertThat(frequency.get(3).value().asDouble()).as("for the API").isEqualTo(1);
+    assertThat(frequency.get(4).text()).isEqualTo(text);
+    assertThat(frequency.get(4).value().asText()).isEqualTo(verdict);
   }
 
   @Test
   void deploymentsWithoutChangesNameTheNextStep() throws IOException {
-    ResultTable table = summary("2025-01-01", "2026-03-30", "").table(Map.of());
+    ResultTable table = summary("2025-01-01", "2026-03-30").table(Map.of());
     assertThat(table.rows().get(1).get(2).text()).isEqualTo("no changes");
     assertThat(table.notes()).anyMatch(note -> note.contains("needs its repository and commit"));
   }
@@ -81,31 +103,15 @@ class DoraSummaryTest {
     assertThat(notes.stream().anyMatch(note -> note.contains("A squash hides"))).isEqualTo(hasNote);
   }
 
-  private static List<Cell> frequency(String firstEvent, String now, String team)
-      throws IOException {
-    return summary(firstEvent, now, team).table(Map.of()).rows().get(0);
-  }
-
   /** One service was deployed 8 times in the four weeks from 2 March, and 4 times before. */
-  private static DoraSummary summary(String firstEvent, String now, String team)
-      throws IOException {
+  private static DoraSummary summary(String firstEvent, String now) throws IOException {
     String rows =
         """
-        [{"span": "total", "deployments": 8, "deployment_days": 8, "services": 1, "first_event": %d},
+        [{"span": "total", "deployments": 8, "first_event": %d},
          {"span": "before", "deployments": 4}]
         """
             .formatted(day(firstEvent).getEpochSecond());
-    PanelFilter filter =
-        new PanelFilter(
-            "acme",
-            "",
-            0,
-            team,
-            "",
-            day("2026-03-02"),
-            day("2026-03-30"),
-            PeriodUnit.WEEK,
-            ZoneOffset.UTC);
+    PanelFilter filter = PanelFilter.of("acme", day("2026-03-02"), day("2026-03-30"));
     return DoraSummary.of(new ObjectMapper().readTree(rows), filter, day(now));
   }
 

@@ -71,7 +71,8 @@ class PanelsIT {
       INSERT INTO findings FORMAT JSONEachRow
       {"org": "large", "computed_at": "2026-03-02 00:00:00",
        "findings": [{"kind": "shift", "subject_kind": "service", "subject": "s7", "services": ["s7"],
-                     "metric": "lead-time", "is_worse": true, "since": "2026-02-01 23:00:00"}],
+                     "metric": "lead-time", "is_worse": true, "since": "2026-02-01 23:00:00",
+                     "previous_value": 14400, "value": 97200}],
        "series": [{"subject_kind": "service", "subject": "s7", "metric": "lead-time", "verdict": "shift"},
                   {"subject_kind": "service", "subject": "s7", "metric": "change-failure-rate", "verdict": "too little data"},
                   {"subject_kind": "service", "subject": "s8", "metric": "lead-time", "verdict": "no shift"},
@@ -127,13 +128,17 @@ class PanelsIT {
       assertThat(row.get("link").text()).isEqualTo(kind + ":" + name);
       for (Map<String, Cell> metric : rows("dora", filter(org, kind, name))) {
         String column = metric.get("metric").value().asText().replace('-', '_');
-        assertThat(texts(row, column, column + "_counts", column + "_verdict", column + "_trend"))
+        assertThat(texts(row, column + "_counts", column + "_trend"))
             .as(name + " " + column)
-            .isEqualTo(texts(metric, "value", "counts", "verdict", "trend"));
+            .isEqualTo(texts(metric, "counts", "trend"));
+        // A column has one unit for all its rows, so the texts of the values may differ.
+        assertThat(row.get(column).value()).isEqualTo(metric.get("value").value());
+        assertThat(row.get(column + "_verdict").value()).isEqualTo(metric.get("verdict").value());
       }
       for (Map<String, Cell> metric : rows("pull-request-summary", filter(org, kind, name))) {
         if (metric.get("metric").value().asText().equals("time-to-first-review")) {
-          assertThat(row.get("time_to_first_review").text()).isEqualTo(metric.get("value").text());
+          assertThat(row.get("time_to_first_review").value())
+              .isEqualTo(metric.get("value").value());
         }
       }
     }
@@ -175,8 +180,8 @@ class PanelsIT {
         .extracting(
             row -> texts(row, "service", "lead_time_verdict", "change_failure_rate_verdict"))
         .containsExactly(
-            List.of("s7", "worse since 2 Feb", "too little data to tell"),
-            List.of("s8", "no shift found", "–"));
+            List.of("s7", "worse since 2 Feb: from 4 to 27 h", "not tested"),
+            List.of("s8", "", ""));
     assertThat(rows)
         .filteredOn(
             row -> row.get("change_failure_rate_counts").text().equals("no source of failures"))
@@ -188,15 +193,15 @@ class PanelsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "2026-02-23, 2026-03-02, 1 d 3 h, 1 d 3 h, worse since 2 Feb, –",
-    "2026-01-19, 2026-01-26, 4 h, 4 h, –, elite performer"
+    "2026-02-23, 2026-03-02, 1.1 d, –, worse since 2 Feb: from 0.2 to 1.1 d",
+    "2026-01-26, 2026-02-02, 4 h, 4 h, ''"
   })
-  void aLastingShiftIsMarkedFromItsDateOnAndHasNoBand(
-      String from, String to, String value, String before, String verdict, String band) {
+  void aLastingShiftIsMarkedFromItsDateOn(
+      String from, String to, String value, String before, String verdict) {
     PanelFilter filter = filter("large", "service", "s7", "from", from, "to", to);
 
-    assertThat(texts(rows("dora", filter).get(1), "value", "before", "verdict", "band"))
-        .containsExactly(value, before, verdict, band);
+    assertThat(texts(rows("dora", filter).get(1), "value", "before", "verdict"))
+        .containsExactly(value, before, verdict);
     assertThat(rows("findings", filter))
         .extracting(row -> texts(row, "subject", "since_day", "tested_series", "small_series"))
         .containsExactly(List.of("s7", "2026-02-02", "1", "1"));
@@ -230,7 +235,7 @@ class PanelsIT {
         assertThat(rows).as(panel).isNotEmpty();
         for (Map<String, Cell> row : rows) {
           JsonNode explains = row.get("metric").value();
-          if (explains.isTextual()) {
+          if (!explains.asText().isEmpty()) {
             assertExplained(explains.asText(), now, row.get("value").value());
             if (choice.get(1).isEmpty()) {
               assertExplained(explains.asText(), before, row.get("before").value());
