@@ -9,13 +9,10 @@ WITH (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {r
 SELECT
     ['Human, no AI named', 'AI-assisted (lower bound)', 'Coding agent', 'Other bot'][author_order] AS author,
     countIf(is_change) AS changes,
-    concat('pull requests: ', toString(countIf(NOT is_change))) AS changes_counts,
+    countIf(NOT is_change) AS pull_requests,
     quantileExactInclusive(0.5)(lines) AS changed_lines,
-    concat('median of ', toString(count(lines))) AS changed_lines_counts,
     quantileExactInclusive(0.5)(pickup) AS wait_for_the_first_review_working_seconds,
-    concat('median of ', toString(count(pickup))) AS wait_for_the_first_review_working_seconds_counts,
     quantileExactInclusive(0.5)(until_merge) AS time_to_merge_working_seconds,
-    concat('median of ', toString(count(until_merge))) AS time_to_merge_working_seconds_counts,
     if(knows_failures AND is_comparable, failures / deployed, NULL) AS in_a_failed_deployment_share,
     if(knows_failures, concat(toString(failures), ' of ', toString(deployed), if(is_comparable, ' deployed', ': too few failures to compare')),
         'no source of failures') AS in_a_failed_deployment_share_counts
