@@ -110,7 +110,12 @@ function sparkline(values, running, minBars = 1) {
   const last = running && bars.pop();
   return element(
     "svg",
-    { class: "sparkline", viewBox: "0 0 100 20", preserveAspectRatio: "none", "aria-hidden": "true" },
+    {
+      class: "sparkline",
+      viewBox: "0 0 100 20",
+      preserveAspectRatio: "none",
+      "aria-hidden": "true",
+    },
     element("path", { d: bars.join("") }),
     last ? element("path", { class: "running", d: last }) : null,
   );

@@ -113,7 +113,8 @@ abstract class TableChecks {
     assertThat(
             browser.strings(
                 "[...document.querySelectorAll('a[data-mark]')].map(a => a.text.trim() + a.dataset.sign)"))
-        .containsExactly("Worse-1", "Also worse1", "Also worse1", "Better1", "Also better-1", "Also better-1");
+        .containsExactly(
+            "Worse-1", "Also worse1", "Also worse1", "Better1", "Also better-1", "Also better-1");
     assertThat(browser.texts("#panel-test td:last-child .verdict"))
         .map(String::strip)
         .containsExactly("Also worse", "Also better");

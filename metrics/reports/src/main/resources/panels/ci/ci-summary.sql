@@ -1,7 +1,7 @@
 -- title: CI at a glance
 -- order: 400
 -- chart: value
--- about: A run has one attempt, and one more for each re-run. Only completed attempts count, and each number is compared with the previous period. The success rate leaves out attempts that were cancelled or skipped. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of a run includes that wait. A service has all runs of its repositories.
+-- about: A run has one attempt, and one more for each re-run. Only completed attempts count, and each number is compared with the previous period. The success rate leaves out attempts that were cancelled or skipped. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of a run includes that wait. A service has all runs of its repositories. A difference between two periods may be chance. A faded bar is a period that has not ended.
 WITH finished_at AS at, ifNull(conclusion, '') IN ('success', 'failure', 'timed_out', 'startup_failure') AS is_decided
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,

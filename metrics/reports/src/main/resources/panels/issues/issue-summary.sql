@@ -1,7 +1,7 @@
 -- title: Issues at a glance
 -- order: 500
 -- chart: value
--- about: The lead time runs from creation to the last resolution. It leaves out sub-tasks, duplicates and issues closed as not planned. The cycle time is the time in progress, which only Jira reports. Each number is compared with the previous period. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project.
+-- about: The lead time runs from creation to the last resolution. It leaves out sub-tasks, duplicates and issues closed as not planned. The cycle time is the time in progress, which only Jira reports. Each number is compared with the previous period. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project. A difference between two periods may be chance. A faded bar is a period that has not ended.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,

@@ -1,11 +1,11 @@
 -- title: Pull requests at a glance
 -- order: 200
 -- chart: value
--- about: Pull requests of bots are left out. Each number is compared with the previous period. A review or a comment by another human before the merge counts as a review. Working time counts only the catalog's working_hours; by default, all but weekends.
+-- about: Pull requests of bots are left out. Each number is compared with the previous period. A review or a comment by another human before the merge counts as a review. Working time counts only the catalog's working_hours; by default, all but weekends. A difference between two periods may be chance. A faded bar is a period that has not ended.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Merged pull requests', 'pull-requests:merged', 'without those of bots', countIf(is_merge)) AS merged,
+    ('Merged pull requests', 'pull-requests:merged', '', countIf(is_merge)) AS merged,
     ('Wait for the first review', 'time-to-first-review', 'pull request',
         quantileExactInclusiveIf(0.5)(pickup_working_seconds, NOT is_merge), countIf(NOT is_merge)) AS first_review_working_seconds,
     ('Time to merge', 'time-to-merge', 'pull request',

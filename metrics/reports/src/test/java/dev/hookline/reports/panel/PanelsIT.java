@@ -263,7 +263,7 @@ class PanelsIT {
   void aPointOfATrendEqualsTheExplanationOfItsWeek(String summary) {
     PanelFilter week = filter("acme", "team", "shop", "tz", "Asia/Kolkata", "at", "2026-02-09");
     assertThat(rows(summary, filter("acme", "team", "shop", "tz", "Asia/Kolkata")))
-        .filteredOn(row -> row.get("metric").value().isTextual())
+        .filteredOn(row -> !row.get("metric").value().asText().isEmpty())
         .isNotEmpty()
         .allSatisfy(
             row ->
