@@ -95,10 +95,7 @@ public final class ConsoleServer implements AutoCloseable {
         "/api/alerts",
         request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));
     addCached(javalin, "pages", (panels, parameters) -> pages);
-    addCached(
-        javalin,
-        "choices",
-        (panels, parameters) -> panels.choices(parameters, configured.read().keySet()));
+    addCached(javalin, "choices", (panels, parameters) -> panels.choices(parameters, configured));
     addCached(
         javalin, "setup", (panels, parameters) -> panels.setup(parameters, configured.read()));
     addCached(javalin, "assumptions", PanelApi::assumptions);

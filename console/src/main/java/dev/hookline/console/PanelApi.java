@@ -14,6 +14,7 @@ import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.Assumptions;
+import dev.hookline.reports.setup.ConfiguredSources;
 import dev.hookline.reports.setup.Setup;
 import dev.hookline.reports.trace.ChangeState;
 import dev.hookline.reports.trace.TracePage;
@@ -62,7 +63,7 @@ final class PanelApi {
    *
    * @param org the requested organisation; by default the first with events, or else the first
    *     configured
-   * @param orgs the organisations that have events or are configured in the gateway
+   * @param orgs the organisations that have events or wait for their first delivery
    */
   record Choices(
       String org,
@@ -79,10 +80,16 @@ final class PanelApi {
   record SearchAnswer(
       @JsonUnwrapped SearchResult result, Map<ChangeState, TracePage.Status> tags) {}
 
-  Choices choices(Map<String, String> parameters, Set<String> configured) {
+  Choices choices(Map<String, String> parameters, ConfiguredSources configured) {
     Set<String> withEvents = names.organisations();
     Set<String> orgs = new TreeSet<>(withEvents);
-    orgs.addAll(configured);
+    for (String org : configured.read().keySet()) {
+      if (withEvents.isEmpty()
+          || configured.isConnected(org)
+          || org.equals(parameters.get("org"))) {
+        orgs.add(org);
+      }
+    }
     String first = (withEvents.isEmpty() ? orgs : withEvents).stream().findFirst().orElse("");
     String org = parameters.getOrDefault("org", first);
     return new Choices(

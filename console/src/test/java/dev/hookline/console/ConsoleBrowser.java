@@ -48,7 +48,8 @@ final class ConsoleBrowser implements AutoCloseable {
           .replace("HTML", HTML);
 
   private static final String SETTINGS =
-      "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"}], \"refusals\": [%s]}";
+      "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"},"
+          + " {\"org\": \"unused\", \"source\": \"git\", \"name\": \"private-demo\"}], \"refusals\": [%s]}";
 
   private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
   private final List<ConsoleServer> consoles = new ArrayList<>();

@@ -3,6 +3,7 @@ package dev.hookline.reports.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.Http;
+import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -23,10 +24,18 @@ public final class ConfiguredSources {
   private volatile boolean isFailing;
   private volatile long failedAt;
   private volatile Map<String, Set<String>> lastSources = Map.of();
+  private volatile Set<String> connected = Set.of();
 
   /** Takes the address of the gateway's admin port. */
   public ConfiguredSources(URI admin) {
     settings = URI.create(admin + "/settings");
+  }
+
+  /**
+   * Returns whether, at the last {@link #read}, an organisation had more than the demo's secret.
+   */
+  public boolean isConnected(String org) {
+    return connected.contains(org);
   }
 
   /** Returns the sources by organisation. While the gateway is down, returns its last response. */
@@ -41,11 +50,15 @@ public final class ConfiguredSources {
         throw new IOException("status " + response.status());
       }
       Map<String, Set<String>> sources = new TreeMap<>();
+      Set<String> withOwnSecret = new TreeSet<>();
       for (JsonNode secret : JSON.readTree(response.body()).path("secrets")) {
-        sources
-            .computeIfAbsent(secret.path("org").asText(), org -> new TreeSet<>())
-            .add(secret.path("source").asText());
+        String org = secret.path("org").asText();
+        sources.computeIfAbsent(org, key -> new TreeSet<>()).add(secret.path("source").asText());
+        if (!secret.path("name").asText().equals(ConnectedSecrets.DEMO_NAME)) {
+          withOwnSecret.add(org);
+        }
       }
+      connected = withOwnSecret;
       lastSources = sources;
       isFailing = false;
     } catch (IOException e) {
