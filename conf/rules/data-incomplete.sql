@@ -20,7 +20,9 @@ SELECT
     toString(toDate(received_at)) AS cause,
     toDateTime(min(received_at)),
     org,
-    concat('the job rejected ', toString(count()), ' of its events as ', reason, '. Run hookline rejects list.')
+    concat(if(reason = 'identity_conflict',
+        concat('a conflict, a second body under one id, affects ', toString(count()), ' of its events'),
+        concat('the job rejected ', toString(count()), ' of its events as ', reason)), '. Run hookline rejects list.')
 FROM v_rejected_events
 WHERE org = {org:String} AND state = 'open'
 GROUP BY org, reason, cause

@@ -217,7 +217,7 @@ components:
       type: [object, "null"]
       required: [part, label, seconds, working_time, ongoing]
       properties:
-        part: {type: string, description: "coding, pickup, review or deploy."}
+        part: {type: string, description: "coding, pickup (the wait for the first review), review or deploy."}
         label: {type: string}
         seconds: {type: integer, description: "In calendar time."}
         working_time: {type: string}

@@ -27,7 +27,8 @@ function arrow(figures) {
     { class: "arrow" },
     Object.entries(figures).map(([name, text]) => {
       const [prefix, suffix] = text.split("{}");
-      return element("span", {}, prefix, element("strong", { "data-figure": name }, "–"), suffix);
+      const figure = element("strong", { "data-figure": name }, "–");
+      return element("span", {}, prefix, figure, element("span", { "data-plural": suffix }, suffix));
     }),
   );
 }
@@ -72,7 +73,7 @@ export const pipelineCard = element(
       arrow({ duplicates_in_job: "{} duplicates" }),
       part(null, "Job's state", "spots the other duplicates"),
     ),
-    arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected" }),
+    arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected", conflicts: "{} conflicts" }),
     part("clickhouse", "ClickHouse", "has the numbers"),
     element(
       "div",
@@ -100,12 +101,14 @@ function show(status, org) {
     ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC`
     : completeness.title;
   showState(badge, completeness.level, title);
-  showState(verdict, completeness.level, title);
   badge.title = withPlainTimes(completeness.reason);
   // Each warning about refusals starts with its organisation and source.
   const refused = (status.refusalWarnings ?? []).filter(
     (text) => !org || text.startsWith(`${org}/`),
   );
+  if (refused.length > 0 && completeness.level === "good") {
+    showState(verdict, "warning", `${title}, but deliveries are refused`);
+  } else showState(verdict, completeness.level, title);
   const settings = status.settingsRejected ? [SETTINGS_REJECTED] : [];
   const warnings = [...factWarnings, ...refused, ...settings].join("\n");
   setText(document.getElementById("fact-warnings"), withPlainTimes(warnings));
@@ -115,6 +118,9 @@ function show(status, org) {
   }
   for (const figure of pipelineCard.querySelectorAll("[data-figure]")) {
     setText(figure, texts[figure.dataset.figure] ?? "–");
+    const { plural } = figure.nextSibling.dataset;
+    const isOne = figure.textContent === "1";
+    setText(figure.nextSibling, isOne ? plural.replace(/^( \w+)s\b/, "$1") : plural);
   }
   showRefusals(status.refusals);
   setText(problems, [...(status.problems ?? []), ...(status.viewWarnings ?? [])].join("\n"));

@@ -1,7 +1,7 @@
--- title: Rejected events
+-- title: Rejected events and conflicts
 -- order: 630
 -- chart: table
--- about: Events that arrived but could not be read or counted. They are listed until you replay or drop them. Requests that the gateway refused are not stored.
+-- about: Accepted events that the job could not count. A conflict is an id with a second body, and the first body counts. Both are listed until you replay or drop them. Deliveries that the gateway refused are not stored.
 SELECT
     source,
     event_type,

@@ -41,7 +41,7 @@ public final class NoLoss implements Checker {
         history.attempts(spec.identity()).stream()
             .filter(NoLoss::isPermanentFailure)
             .findFirst()
-            .map(attempt -> violation(spec.identity(), "is valid but was rejected: " + attempt))
+            .map(attempt -> violation(spec.identity(), "is valid but was refused: " + attempt))
             .ifPresent(violations::add);
       }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
@@ -97,10 +98,11 @@ public record StatusReport(
 
   private List<String> pipeline() {
     Map<Figure, Double> figures = status.figures();
+    long records = figures.getOrDefault(Figure.LAG_RECORDS, 0.0).longValue();
     String lag =
         figures.containsKey(Figure.LAG_SECONDS)
-            ? "behind by %s records and %s"
-                .formatted(status.text(Figure.LAG_RECORDS), status.text(Figure.LAG_SECONDS))
+            ? "behind by %s and %s"
+                .formatted(Numbers.count(records, "record"), status.text(Figure.LAG_SECONDS))
             : "lag unknown";
     String checkpoint =
         figures.containsKey(Figure.CHECKPOINT_AGE_SECONDS)

@@ -15,6 +15,11 @@ public final class Numbers {
     return decimal(value, Math.abs(value) < 100);
   }
 
+  /** Formats a count with a regular noun, such as {@code 1 row} or {@code 2,000 rows}. */
+  public static String count(long number, String noun) {
+    return count((double) number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
   /** Formats a number with at most one decimal place. */
   public static String decimal(double value, boolean withTenths) {
     String text = String.format(Locale.ROOT, withTenths ? "%,.1f" : "%,.0f", value);

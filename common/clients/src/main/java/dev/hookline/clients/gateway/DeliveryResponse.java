@@ -18,7 +18,7 @@ public record DeliveryResponse(int status, String body) {
     return AttemptOutcome.of(status) == AttemptOutcome.OK;
   }
 
-  /** Returns whether the same delivery would be rejected again: 4xx other than 408 and 429. */
+  /** Returns whether the same delivery would be refused again: 4xx other than 408 and 429. */
   public boolean isPermanentFailure() {
     return AttemptOutcome.of(status) == AttemptOutcome.FAIL && status != 408 && status != 429;
   }

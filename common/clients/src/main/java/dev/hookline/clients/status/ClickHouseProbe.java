@@ -20,7 +20,8 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       """
       SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
         countIf(payload_size > 1024 * 1024) AS too_large,
-        (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejected,
+        (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
+        (SELECT count() FROM v_rejected_events WHERE state = 'open' AND reason = 'identity_conflict') AS conflicts,
         (SELECT sum(missing) FROM v_completeness) AS missing,
         filesystemAvailable() AS disk_free, filesystemCapacity() AS disk_size
       FROM internal_events_unmerged
@@ -47,7 +48,8 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       long rows,
       long age,
       long tooLarge,
-      long rejected,
+      long rejects,
+      long conflicts,
       long missing,
       long diskFree,
       long diskSize) {}
@@ -136,7 +138,8 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   private void readFigures(Status status) {
     Stored stored = clickHouse.one(Sql.of(STORED), Stored.class);
     status.set(Figure.ROWS, stored.rows());
-    status.set(Figure.REJECTED, stored.rejected());
+    status.set(Figure.REJECTED, stored.rejects() - stored.conflicts());
+    status.set(Figure.CONFLICTS, stored.conflicts());
     status.set(Figure.MISSING, stored.missing());
     status.set(Figure.TOO_LARGE, stored.tooLarge());
     status.set(Figure.DISK_FREE_BYTES, stored.diskFree());

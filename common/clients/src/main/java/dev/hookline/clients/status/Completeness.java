@@ -114,8 +114,8 @@ public record Completeness(String level, String title, String reason, @Nullable 
 
   static String lostEvents(Status status) {
     return "ClickHouse is behind what the job has committed: the audit misses "
-        + status.text(Figure.AUDIT_LOST)
-        + " events. Was it restored from an older copy? Run 'hookline recover' while Kafka has them.";
+        + Numbers.count((long) count(status, Figure.AUDIT_LOST), "event")
+        + ". Was it restored from an older copy? Run 'hookline recover' while Kafka has them.";
   }
 
   static String skippedBlocks(long count) {
@@ -149,8 +149,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
     }
     if (count(status, Figure.MISSING) > 0) {
       return Optional.of(
-          status.text(Figure.MISSING)
-              + " deliveries have not arrived. 'hookline reconcile' recovers them.");
+          "Missed deliveries: "
+              + status.text(Figure.MISSING)
+              + ". 'hookline reconcile' recovers them.");
     }
     return Optional.empty();
   }
@@ -183,18 +184,21 @@ public record Completeness(String level, String title, String reason, @Nullable 
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
-    double unreadable = count(status, Figure.REJECTED);
     String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date. %s"
             .formatted(until, facts.describe());
-    return unreadable == 0
-        ? new Completeness("good", "All accepted events counted", reason, until)
-        : new Completeness(
-            "good",
-            "Accepted events counted, " + Numbers.count(unreadable) + " unreadable",
-            reason + " Rejected events are missing in the metrics.",
-            until);
+    String exceptions = "";
+    if (count(status, Figure.REJECTED) > 0) {
+      exceptions += ", " + status.text(Figure.REJECTED) + " rejected";
+      reason += " Rejected events are missing in the metrics.";
+    }
+    if (count(status, Figure.CONFLICTS) > 0) {
+      exceptions += ", " + Numbers.count((long) count(status, Figure.CONFLICTS), "conflict");
+      reason += " A conflict is an id with a second body. The first body counts.";
+    }
+    String title = exceptions.isEmpty() ? "All accepted events counted" : "Accepted events counted";
+    return new Completeness("good", title + exceptions, reason, until);
   }
 
   private static double count(Status status, Figure figure) {

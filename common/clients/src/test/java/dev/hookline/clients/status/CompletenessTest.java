@@ -78,6 +78,8 @@ class CompletenessTest {
     "COMPLETE_AGE_SECONDS, 1201, No recent audit",
     "RUNNING_SECONDS, 29, Data is behind",
     "TOO_LARGE, 2, All accepted events counted",
+    "REJECTED, 3, 'Accepted events counted, 3 rejected'",
+    "CONFLICTS, 1, 'Accepted events counted, 1 conflict'",
     "OUTBOX_EVENTS, 1, Data is behind",
     "OUTBOX_EVENTS, , Data is behind",
     "MISSING, 1, Data is behind",

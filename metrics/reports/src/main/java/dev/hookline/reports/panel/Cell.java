@@ -53,7 +53,7 @@ public record Cell(JsonNode value, String text) {
 
   /** Formats a number with its noun, such as {@code 5 deployments}. */
   public static String count(long number, String noun) {
-    return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
+    return Numbers.count(number, noun);
   }
 
   private static String text(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {

@@ -57,7 +57,8 @@ public record EventLog(ClickHouseClient clickhouse, String org) {
               ? "Stored once. It has no readable time, so the time of receipt counts."
               : "Stored once.";
       case "identity_conflict" ->
-          "Not stored: another body with this id arrived earlier, and that one counts." + decision;
+          "A conflict, so not stored: another body with this id arrived earlier, and that one counts."
+              + decision;
       case "window_expired" -> "Stored, but missing from the hourly metrics." + decision;
       default -> "Rejected as " + delivery.text("reason") + "." + decision;
     };
