@@ -31,6 +31,9 @@ public record CliContext(
   /** How the user calls the command; for suggestions that are meant to be copied. */
   public static final String COMMAND = System.getProperty("hookline.command", "./hookline");
 
+  /** The width of the terminal: 0 if it is unknown, and -1 if stdout is no terminal. */
+  public static final int COLUMNS = Integer.getInteger("hookline.columns", -1);
+
   /** Makes the paths absolute and copies the environment. */
   public CliContext {
     environment = Map.copyOf(environment);
@@ -70,7 +73,7 @@ public record CliContext(
 
   /** Returns a terminal on {@link #out} and {@link #err}, for text or for JSON. */
   public Terminal terminal(boolean json) {
-    return new Terminal(out, err, json);
+    return new Terminal(out, err, json, COLUMNS);
   }
 
   /** Returns a copy that sets the variable if it is not set. */

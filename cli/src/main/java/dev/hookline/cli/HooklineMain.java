@@ -1,79 +1,41 @@
 package dev.hookline.cli;
 
-import dev.hookline.cli.command.AlertsCommand;
-import dev.hookline.cli.command.AuditCommand;
-import dev.hookline.cli.command.BackupCommand;
-import dev.hookline.cli.command.CatalogCommand;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+
 import dev.hookline.cli.command.CommandFactory;
-import dev.hookline.cli.command.CompletionCommand;
-import dev.hookline.cli.command.EraseCommand;
-import dev.hookline.cli.command.ExplainCommand;
-import dev.hookline.cli.command.FindingsCommand;
-import dev.hookline.cli.command.ImportCommand;
-import dev.hookline.cli.command.McpCommand;
-import dev.hookline.cli.command.MigrateCommand;
-import dev.hookline.cli.command.OutboxCommand;
-import dev.hookline.cli.command.PanelCommand;
-import dev.hookline.cli.command.QueryCommand;
-import dev.hookline.cli.command.RebuildCommand;
-import dev.hookline.cli.command.ReconcileCommand;
-import dev.hookline.cli.command.RecoverCommand;
-import dev.hookline.cli.command.RejectsCommand;
-import dev.hookline.cli.command.ReportCommand;
-import dev.hookline.cli.command.StatusCommand;
-import dev.hookline.cli.command.WhereCommand;
-import dev.hookline.cli.connect.ConnectCommand;
 import dev.hookline.cli.connect.ConnectSenderCommand;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.NearestName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code hookline} command: runs a subcommand and maps its result to an exit code. */
 @Command(
     name = "hookline",
-    description =
-        "Webhooks of GitHub, GitLab, Gitea, Jira and others, counted exactly once in ClickHouse.",
+    description = "Webhooks counted exactly once in ClickHouse, with delivery metrics on top.",
     footer = {
       "",
+      "'hookline help COMMAND' shows the options of a command.",
       "Exit codes: 0 success, 1 a check failed, 2 error.",
-      "Data, logs and state are kept in ${HOOKLINE_HOME:-.hookline}.",
-      "${sys:hookline.footer:-}"
+      "Data, logs and state are kept in ${HOOKLINE_HOME:-.hookline}."
     },
+    commandListHeading = "",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
-    synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      StatusCommand.class,
-      ConnectCommand.class,
-      ImportCommand.class,
-      ReconcileCommand.class,
-      FindingsCommand.class,
-      PanelCommand.class,
-      ExplainCommand.class,
-      WhereCommand.class,
-      ReportCommand.class,
-      CatalogCommand.class,
-      QueryCommand.class,
-      McpCommand.class,
-      AuditCommand.class,
-      BackupCommand.class,
-      RebuildCommand.class,
-      RecoverCommand.class,
-      EraseCommand.class,
-      RejectsCommand.class,
-      AlertsCommand.class,
-      OutboxCommand.class,
-      MigrateCommand.class,
-      CompletionCommand.class
-    })
+    synopsisSubcommandLabel = "COMMAND")
 public final class HooklineMain {
 
   @Option(
@@ -96,29 +58,56 @@ public final class HooklineMain {
 
   private int execute(CliContext context, String... arguments) {
     CommandLine line = new CommandLine(this, new CommandFactory(context));
+    CommandFactory.COMMANDS.forEach(line::addSubcommand);
     CliPlugin.all().forEach(plugin -> plugin.commands().forEach(line::addSubcommand));
     ConnectSenderCommand.addAll(line.getSubcommands().get("connect"), context);
+    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, CommandGroups::render);
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
     line.setParameterExceptionHandler(
         (failure, given) -> {
-          context.terminal(false).log(FailureLine.of(failure));
+          context.terminal(false).log(describe(failure));
           String command = failure.getCommandLine().getCommandSpec().qualifiedName();
           context.err().println("Try '" + command + " --help'.");
           return ExitCode.ERROR;
         });
     line.setExecutionExceptionHandler((failure, command, parsed) -> report(context, failure));
     line.setExecutionStrategy(HooklineMain::execute);
-    return line.execute(arguments);
+    if (arguments.length == 0) {
+      line.usage(line.getErr());
+      return ExitCode.ERROR;
+    }
+    List<String> words = new ArrayList<>(List.of(arguments));
+    if (words.indexOf("help") == 0) {
+      words.remove(0);
+      words.add("--help");
+    }
+    return line.execute(words.toArray(String[]::new));
+  }
+
+  /** Suggests the nearest command for an unknown one. */
+  private static String describe(ParameterException failure) {
+    CommandLine line = failure.getCommandLine();
+    if (!(failure instanceof UnmatchedArgumentException unmatched)
+        || unmatched.isUnknownOption()
+        || line.getSubcommands().isEmpty()) {
+      return FailureLine.of(failure);
+    }
+    List<String> known = new ArrayList<>(line.getSubcommands().keySet());
+    if (line.getParent() == null) {
+      Collections.addAll(known, ("help, " + CommandGroups.OF_LAUNCHER).split(", ", 0));
+    }
+    String name = unmatched.getUnmatched().get(0);
+    return "command '%s' is unknown; did you mean %s?"
+        .formatted(name, NearestName.of(name, known).orElseThrow());
   }
 
   private static int execute(ParseResult parsed) {
-    if (!parsed.hasSubcommand()
-        && !parsed.isUsageHelpRequested()
-        && !parsed.isVersionHelpRequested()) {
-      CommandLine line = parsed.commandSpec().commandLine();
-      line.usage(line.getErr());
-      return ExitCode.ERROR;
+    // With --help, picocli ignores an unknown command.
+    for (CommandLine line : parsed.asCommandLineList()) {
+      if (!line.getUnmatchedArguments().isEmpty() && !line.getSubcommands().isEmpty()) {
+        throw new UnmatchedArgumentException(line, line.getUnmatchedArguments());
+      }
     }
     return new CommandLine.RunLast().execute(parsed);
   }

@@ -64,7 +64,8 @@ class TerminalTest {
   }
 
   private Terminal terminal(boolean json) {
-    return new Terminal(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), json);
+    return new Terminal(
+        new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), json, 0);
   }
 
   /** Runs in a JVM of its own, because Log4j is configured once. */

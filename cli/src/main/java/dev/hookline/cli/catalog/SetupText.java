@@ -1,5 +1,6 @@
 package dev.hookline.cli.catalog;
 
+import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.setup.Assumptions;
@@ -15,38 +16,36 @@ public final class SetupText {
 
   private SetupText() {}
 
-  /** Returns the lines about numbers, events and further sources. */
-  public static List<String> of(Setup setup) {
-    List<String> lines = new ArrayList<>();
+  /** Prints the lines about numbers, events and further sources. */
+  public static void print(Setup setup, Terminal terminal) {
     if (setup.sources().isEmpty()) {
-      lines.add("No event has arrived yet.");
+      terminal.printLine("No event has arrived yet.");
     } else {
-      lines.add("Numbers");
+      terminal.printLine("Numbers");
       for (Setup.MetricState metric : setup.metrics()) {
         String state = metric.advice().isEmpty() ? "has data" : "no data. " + metric.advice();
-        lines.add("  %-22s %s".formatted(metric.title(), state));
+        terminal.printLine("  %-21s  %s".formatted(metric.title(), state));
       }
     }
     for (Setup.SourceState source : setup.sources()) {
-      lines.addAll(List.of("", "Events: " + source.title()));
-      source.note().lines().forEach(note -> lines.add("  " + note));
+      terminal.print("\nEvents: " + source.title());
+      source.note().lines().forEach(note -> terminal.printLine("  " + note));
       for (Setup.KindState kind : source.kinds()) {
         String state =
             kind.advice().isEmpty()
                 ? "last at " + kind.last() + " UTC"
                 : "none yet, for " + kind.neededFor() + ". " + kind.advice();
-        lines.add("  %-29s %9s  %s".formatted(kind.title(), kind.events(), state));
+        terminal.printLine("  %-29s %9s  %s".formatted(kind.title(), kind.events(), state));
       }
     }
     if (!setup.steps().isEmpty()) {
-      lines.addAll(List.of("", "Connect a source"));
+      terminal.print("\nConnect a source");
     }
     for (Setup.Step step : setup.steps()) {
-      step.command().lines().forEach(line -> lines.add("  " + line));
-      lines.add(
+      step.command().lines().forEach(line -> terminal.print("  " + line));
+      terminal.printLine(
           "    " + (step.isConfigured() ? "Has a secret, no event yet. " : "") + step.about());
     }
-    return lines;
   }
 
   /** Returns the lines about the words. The YAML has its own indentation, so it can be copied. */

@@ -53,7 +53,7 @@ public final class AlertsCommand extends InstallationCommand {
     Terminal terminal = context.terminal(false);
     for (JsonNode rule : alerts.path("rules")) {
       terminal.printLine(
-          "%-18s %-8s %s"
+          "%-17s  %-7s  %s"
               .formatted(
                   rule.path("rule").asText(),
                   rule.path("state").asText(),

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline audit}. */
 @Command(
     name = "audit",
-    description = "Compare Kafka with ClickHouse, event by event, and recount the metrics.",
+    description = "Compare Kafka with ClickHouse, and recount the metrics.",
     footer = {
       "",
       "Exit code 0: settled, and nothing is lost, invented, duplicated, changed, expired or"

@@ -162,7 +162,7 @@ public final class CatalogCommand {
       SetupText.of(assumptions, filter.org()).forEach(terminal::print);
       terminal.print("");
     }
-    SetupText.of(setup).forEach(terminal::print);
+    SetupText.print(setup, terminal);
   }
 
   @Command(

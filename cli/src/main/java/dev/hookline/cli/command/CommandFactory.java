@@ -1,8 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.connect.ConnectCommand;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
@@ -11,6 +13,32 @@ import picocli.CommandLine.IFactory;
  * other command through its constructor.
  */
 public final class CommandFactory implements IFactory {
+
+  /** The commands of every installation. Plugins add more. */
+  public static final List<Class<?>> COMMANDS =
+      List.of(
+          StatusCommand.class,
+          ConnectCommand.class,
+          ImportCommand.class,
+          ReconcileCommand.class,
+          FindingsCommand.class,
+          PanelCommand.class,
+          ExplainCommand.class,
+          WhereCommand.class,
+          ReportCommand.class,
+          CatalogCommand.class,
+          QueryCommand.class,
+          McpCommand.class,
+          AuditCommand.class,
+          BackupCommand.class,
+          RebuildCommand.class,
+          RecoverCommand.class,
+          EraseCommand.class,
+          RejectsCommand.class,
+          AlertsCommand.class,
+          OutboxCommand.class,
+          MigrateCommand.class,
+          CompletionCommand.class);
 
   private final IFactory defaultFactory = CommandLine.defaultFactory();
   private final CliContext context;

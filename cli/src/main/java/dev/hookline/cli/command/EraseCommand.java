@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline erase}. */
 @Command(
     name = "erase",
-    description = "Replace a person's logins, names and e-mail addresses by placeholders.",
+    description = "Replace a person's logins, names and addresses by placeholders.",
     footer = {
       "",
       "It first shows what it would replace, and what would remain. The person's work stays in the teams' numbers."

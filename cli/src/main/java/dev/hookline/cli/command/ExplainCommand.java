@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline explain}. */
 @Command(
     name = "explain",
-    description = "List what is behind a metric: what counts, what does not, and why.",
+    description = "List what a metric counts, what it does not, and why.",
     footer = {"", "Without a name it lists the metrics."})
 public final class ExplainCommand extends InstallationCommand {
 
@@ -56,7 +56,8 @@ public final class ExplainCommand extends InstallationCommand {
     if (metric == null) {
       Panels.explanations()
           .values()
-          .forEach(known -> terminal.print("%-24s %s".formatted(known.metric(), known.about())));
+          .forEach(
+              known -> terminal.printLine("%-23s  %s".formatted(known.metric(), known.about())));
       terminal.result(object("metrics", Panels.explanations().keySet()));
       return ExitCode.OK;
     }
@@ -73,14 +74,14 @@ public final class ExplainCommand extends InstallationCommand {
       ExplanationResult result =
           new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE)
               .explain(explanation, panelFilter, series, limit);
-      terminal.print(result.title() + ": " + result.total());
-      result.table().notes().forEach(terminal::print);
+      terminal.printLine(result.title() + ": " + result.total());
+      result.table().notes().forEach(terminal::printLine);
       if (!result.notCounted().isEmpty()) {
-        terminal.print("Not counted: " + result.notCounted());
+        terminal.printLine("Not counted: " + result.notCounted());
       }
-      terminal.print(result.about() + " " + panelFilter);
+      terminal.printLine(result.about() + " " + panelFilter);
       terminal.print("");
-      terminal.print(result.candidates() == 0 ? "nothing to count" : TextTable.of(result.table()));
+      terminal.printTable(TextTable.of(result.table()), "nothing to count");
       if (result.table().rows().size() < result.candidates()) {
         terminal.print(
             "\n%d of %d; --limit lists more"

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline findings}. */
 @Command(
     name = "findings",
-    description = "Say what changed and since when: shifts, stalls, and flaky or starved jobs.",
+    description = "Say what changed and since when: shifts, stalls and flaky jobs.",
     footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."})
 public final class FindingsCommand extends InstallationCommand {
 

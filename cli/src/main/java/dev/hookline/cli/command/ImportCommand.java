@@ -44,8 +44,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline import}. */
 @Command(
     name = "import",
-    description =
-        "Read history from GitHub, GitLab, Jira or a clone, and send the events that are missing.",
+    description = "Read history from GitHub, GitLab, Jira or a clone.",
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md.",

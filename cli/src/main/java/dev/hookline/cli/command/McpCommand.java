@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code hookline mcp}. */
 @Command(
     name = "mcp",
-    description = "Serve the DORA metrics, the findings and 'where' to a coding agent.",
+    description = "Serve the metrics and findings to a coding agent.",
     footer = {
       "",
       "It speaks the Model Context Protocol on stdin and stdout; see docs/read/api.md."

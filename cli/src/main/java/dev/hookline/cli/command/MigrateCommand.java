@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline migrate}. */
 @Command(
     name = "migrate",
-    description = "Migrate the ClickHouse schema, create the Kafka topics, and apply conf/tables.")
+    description = "Migrate the schema, create the topics, and apply conf/tables.")
 public final class MigrateCommand extends InstallationCommand {
 
   @Option(names = "--json", description = "Print one JSON object: done[].")

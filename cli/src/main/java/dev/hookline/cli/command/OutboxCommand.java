@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.TextTable;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.outbox.MessageState;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxAdmin.Selection;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.reports.panel.ResultTable.Column;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -79,13 +81,11 @@ public final class OutboxCommand {
     Terminal terminal = context.terminal(options.json);
     List<ObjectNode> messages =
         withOutbox(options, outbox -> outbox.list(options.selection(), limit));
-    List<String> columns = List.of("id", "created_at", "state", "attempts", "destination", "text");
-    String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
-    terminal.print(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
-    for (ObjectNode message : messages) {
-      terminal.printLine(
-          line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray()));
+    TextTable table = new TextTable();
+    for (String name : List.of("id", "state", "destination", "text", "created_at", "attempts")) {
+      table.add(Column.text(name), messages.stream().map(message -> message.path(name).asText()));
     }
+    terminal.printTable(table, "no messages");
     terminal.result(object("messages", messages));
   }
 

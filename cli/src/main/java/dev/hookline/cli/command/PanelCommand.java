@@ -7,7 +7,6 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.Panel;
@@ -17,6 +16,7 @@ import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.panel.Warnings.Warning;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,22 +65,25 @@ public final class PanelCommand extends InstallationCommand {
       PanelFilter panelFilter = filter.load(installation, period, panel.parameters());
       PanelReader reader = new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE);
       ResultTable table = reader.panel(panel, panelFilter);
-      terminal.print(panel.title() + " · " + panelFilter);
-      terminal.print(panel.about());
+      terminal.printLine(panel.title() + " · " + panelFilter);
+      terminal.printLine(panel.about());
       terminal.print("");
-      terminal.print(table.rows().isEmpty() ? "no data" : TextTable.of(table));
+      terminal.printTable(TextTable.of(table), "no data");
       // On the page, a chart of delivery stands below the notes of the DORA metrics.
       boolean isChartOfDelivery =
           panel.chart() != Panel.Chart.VALUE && panel.page().equals("delivery");
-      table.notes().forEach(note -> terminal.print("\n" + note));
       List<Warning> warnings =
           panel.chart() == Panel.Chart.VALUE
               ? table.warnings()
               : reader.warnings(panel, panelFilter);
-      warnings.forEach(
-          warning -> terminal.print("\n" + ControlCharacters.toOneLine(warning.line())));
       List<String> doraNotes = isChartOfDelivery ? reader.notes(panelFilter) : List.of();
-      doraNotes.forEach(note -> terminal.print("\n" + note));
+      List<String> notes = new ArrayList<>(table.notes());
+      warnings.forEach(warning -> notes.add(warning.line()));
+      notes.addAll(doraNotes);
+      for (String note : notes) {
+        terminal.print("");
+        terminal.printLine(note);
+      }
       ObjectNode result = table.toJson().put("panel", name).put("filter", panelFilter.toString());
       doraNotes.forEach(result.withArrayProperty("notes")::add);
       warnings.stream().map(Warning::line).forEach(result.putArray("warnings")::add);

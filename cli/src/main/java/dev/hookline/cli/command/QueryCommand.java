@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline query}. */
 @Command(
     name = "query",
-    description =
-        "Run one statement in ClickHouse as the analyst, who can only read and sees no payloads.",
+    description = "Run one SQL statement as the analyst, who can only read.",
     footer = {"", "Read the views, whose names begin with v_: hookline query 'SHOW TABLES'."})
 public final class QueryCommand extends InstallationCommand {
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline rebuild}. */
 @Command(
     name = "rebuild",
-    description = "Make the objects, such as pull requests, again from the stored payloads.",
+    description = "Make objects, such as pull requests, again from the payloads.",
     footer = {
       "",
       "Use it after an upgrade that changes a provider, or if the audit reports object_difference."

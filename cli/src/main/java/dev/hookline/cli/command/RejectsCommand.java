@@ -1,11 +1,14 @@
 package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
+import static java.time.temporal.ChronoUnit.SECONDS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.TextTable;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.contract.RejectReason;
@@ -13,8 +16,7 @@ import dev.hookline.maintenance.rejects.RejectFilter;
 import dev.hookline.maintenance.rejects.RejectRow;
 import dev.hookline.maintenance.rejects.RejectTable;
 import dev.hookline.maintenance.rejects.Replay;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import dev.hookline.reports.panel.ResultTable.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline rejects}. */
 @Command(
     name = "rejects",
-    description = "List, show, replay or drop the events that the job has rejected.",
+    description = "List, show, replay or drop rejected events and conflicts.",
     footer = {
       "",
       "docs/operate/troubleshooting.md#rejected-events lists the action for each reason."
@@ -56,20 +58,17 @@ public final class RejectsCommand {
     RejectTable table =
         new RejectTable(options.installationOption.load(context).auditor(), terminal::log);
     List<RejectRow> rejects = table.find(filter);
-    terminal.printLine(
-        rejects.isEmpty()
-            ? "no open rejects"
-            : line("id", "received", "reason", "event type", "identity"));
-    for (RejectRow reject : rejects) {
-      Instant received = reject.receivedAt().truncatedTo(ChronoUnit.SECONDS);
-      terminal.printLine(
-          line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
-    }
+    terminal.printTable(
+        new TextTable()
+            .add(Column.text("id"), rejects.stream().map(RejectRow::id))
+            .add(
+                Column.text("received"),
+                rejects.stream().map(row -> row.receivedAt().truncatedTo(SECONDS).toString()))
+            .add(Column.text("reason"), rejects.stream().map(RejectRow::reason))
+            .add(Column.text("event type"), rejects.stream().map(RejectRow::eventType))
+            .add(Column.text("identity"), rejects.stream().map(RejectRow::identity)),
+        "no open rejects");
     terminal.result(object("rejects", rejects.stream().map(RejectRow::toJson).toList()));
-  }
-
-  private static String line(Object... cells) {
-    return "%-18s %-20s  %-21s  %-20s %s".formatted(cells);
   }
 
   @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)
@@ -96,7 +95,7 @@ public final class RejectsCommand {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))
           .lines()
-          .forEach(terminal::printLine);
+          .forEach(line -> terminal.print(ControlCharacters.toOneLine(line)));
       if (text.length() > MAX_BODY_CHARACTERS) {
         terminal.log(
             "the body is truncated after %s characters; --json prints all of it"
@@ -108,7 +107,7 @@ public final class RejectsCommand {
 
   @Command(
       description =
-          "Send rejects to the job again, under their identity. Exits with 1 if one is refused.",
+          "Send rejects to the job again, under their identity. Exits with 1 if one is not replayed.",
       mixinStandardHelpOptions = true)
   int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
     Terminal terminal = context.terminal(options.json);
@@ -129,7 +128,7 @@ public final class RejectsCommand {
             (outcome.replayed() ? replayed : refused).add(outcome.id());
           });
     }
-    terminal.print(replayed.size() + " replayed, " + refused.size() + " refused");
+    terminal.print(replayed.size() + " replayed, " + refused.size() + " not replayed");
     terminal.result(object("replayed", replayed, "refused", refused));
     return refused.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

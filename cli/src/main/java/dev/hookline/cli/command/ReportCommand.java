@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline report}. */
 @Command(
     name = "report",
-    description =
-        "Write the pages Delivery and Pull requests as one HTML file, for mail and archives.")
+    description = "Write the main pages as one HTML file, for mail and archives.")
 public final class ReportCommand extends InstallationCommand {
 
   @Mixin private FilterOptions filter;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline status}. */
 @Command(
     name = "status",
-    description = "Show what runs, how far the job is behind, and whether the data is complete.",
+    description = "Show what runs, and whether the data is complete.",
     footer = {
       "",
       "Exit code 1 if the job or a component other than Redis is not up, or if data is missing or wrong. Otherwise 0."

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline where}. */
 @Command(
     name = "where",
-    description = "Say whether the changes of an issue are live, or what became of a delivery.",
+    description = "Say whether an issue is live, or what became of a delivery.",
     footer = {
       "",
       "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 /** {@code hookline connect}. */
 @Command(
     name = "connect",
-    description = "Connect a source of changes, deployments, issues, incidents or other events.",
-    footer = {"", "Each can be run again. See docs/connect/providers.md."},
+    description = "Connect GitHub, GitLab, Jira or another source of events.",
+    commandListHeading = "%nSources:%n",
     synopsisSubcommandLabel = "SOURCE",
     subcommands = {
       ConnectGitHubCommand.class,

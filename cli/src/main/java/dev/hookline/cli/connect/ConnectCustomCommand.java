@@ -15,10 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code hookline connect custom}. It stores the description in the connection's file. */
-@Command(
-    name = "custom",
-    description =
-        "Store the events of any other sender, which a YAML file describes (docs/connect/custom-sources.md).")
+@Command(name = "custom", description = "Store the events of a sender that a YAML file describes.")
 final class ConnectCustomCommand extends ConnectSenderCommand {
 
   @Parameters(

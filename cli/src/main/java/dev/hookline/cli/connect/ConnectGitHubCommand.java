@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline connect github}: chooses between an App and a token. */
 @Command(
     name = "github",
-    description = "Create a GitHub App, import the history, and wait for the first delivery.",
+    description = "Create a GitHub App, and import the history.",
     footer = {
       "",
       "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",

@@ -121,8 +121,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Command(
       name = "gitlab",
-      description =
-          "Generate the token of a GitLab webhook. With HOOKLINE_GITLAB_TOKEN, also import and reconcile.")
+      description = "Generate the token of a GitLab webhook.",
+      footer = "%nWith HOOKLINE_GITLAB_TOKEN, it also imports and reconciles.")
   static final class GitLab extends ConnectSecretCommand {
     GitLab() {
       super(

@@ -1,12 +1,17 @@
 package dev.hookline.cli.connect;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Option;
 
 /** Connects a sender that may issue its secrets itself, such as Stripe. */
@@ -32,8 +37,11 @@ public class ConnectSenderCommand extends ConnectSecretCommand {
     super(source, instructions);
   }
 
-  /** Adds a subcommand for Standard Webhooks, and one for each shipped description. */
+  /** Adds Standard Webhooks and each shipped description. The help only names them. */
   public static void addAll(CommandLine connect, CliContext context) {
+    Map<String, Help> described = connect.getHelp().subcommands();
+    connect.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> help.commandList(described));
+    List<String> names = new ArrayList<>();
     for (String source :
         Stream.concat(
                 Stream.of(StandardWebhooksProvider.NAME), CustomSources.shipped().keySet().stream())
@@ -47,7 +55,14 @@ public class ConnectSenderCommand extends ConnectSecretCommand {
           .usageMessage()
           .description("Store its events for SQL, as the source " + source + ".");
       connect.addSubcommand(name, line);
+      names.add(name);
     }
+    connect
+        .getCommandSpec()
+        .usageMessage()
+        .footer(
+            "%nSenders whose events are stored for SQL, without metrics:",
+            String.join(", ", names), "%nEach can be run again. See docs/connect/providers.md.");
   }
 
   /** Returns whether a run without {@code --secret} generates the first secret. */

@@ -45,7 +45,9 @@ class ImportCommandIT {
     }
 
     assertThatThrownBy(
-            () -> ImportCommand.awaitJob(installation, new Terminal(System.out, System.err, false)))
+            () ->
+                ImportCommand.awaitJob(
+                    installation, new Terminal(System.out, System.err, false, 0)))
         .hasMessageContaining("accepted events still wait for Kafka");
   }
 }

@@ -61,7 +61,7 @@ class RejectsCommandIT extends AuditedLog {
   void aRepeatedReplayKeepsTheIdentityAndTheAuditExpectsOneRow() throws Exception {
     assertThat(rejects("replay 1/0").exitCode()).isZero();
     run("TRUNCATE TABLE reject_decisions"); // as if it was killed after Kafka's confirmation
-    assertThat(rejects("replay --all").out()).contains("1 replayed, 1 refused");
+    assertThat(rejects("replay --all").out()).contains("1 replayed, 1 not replayed");
     assertThat(rejects("drop --all").out()).contains("1 dropped");
     // the job reads the log again
     run(
@@ -105,11 +105,11 @@ class RejectsCommandIT extends AuditedLog {
     assertThat(replay.out())
         .contains(
             "0/1 already has a row",
-            "0/2 refused: it has a row",
-            "0/3 refused: another body",
+            "0/2 not replayed: it has a row",
+            "0/3 not replayed: another body",
             "0/4 sent acme:github:big",
-            "0/90 refused: Kafka no longer has",
-            "0/91 refused: this version cannot read it",
+            "0/90 not replayed: Kafka no longer has",
+            "0/91 not replayed: this version cannot read it",
             "0/92 sent acme:github:form");
     var old = records("of-an-older-topic").get(0);
     assertThat(old.value()).isEqualTo(opened());
@@ -128,7 +128,7 @@ class RejectsCommandIT extends AuditedLog {
   void aRejectThatTheJobRejectsAgainStaysOpen() throws Exception {
     reject(93, "column_limit", "wide", opened());
     reject(94, "column_limit", "fits", opened());
-    assertThat(rejects("replay 0/93").out()).contains("0/93 refused: only the job can tell");
+    assertThat(rejects("replay 0/93").out()).contains("0/93 not replayed: only the job can tell");
 
     try (StubServer flink = new StubServer()) {
       flink.stub(
@@ -156,7 +156,8 @@ class RejectsCommandIT extends AuditedLog {
       assertThat(replay.get().exitCode()).isOne();
       assertThat(replay.get().out())
           .contains(
-              "0/93 refused: the job rejected it again with column_limit (too wide)", "0/94 sent");
+              "0/93 not replayed: the job rejected it again with column_limit (too wide)",
+              "0/94 sent");
     }
     assertThat(rejects("list --json --reason column_limit").json().findValuesAsText("id"))
         .containsExactly("0/93");
@@ -167,7 +168,8 @@ class RejectsCommandIT extends AuditedLog {
   void aRejectWhosePayloadHasExpiredIsNeitherReplayedNorShown() {
     run(
         "ALTER TABLE rejected_events UPDATE payload_expired = 1 WHERE true SETTINGS mutations_sync = 2");
-    assertThat(rejects("replay 1/0").out()).contains("refused", "payloadRetention has deleted");
+    assertThat(rejects("replay 1/0").out())
+        .contains("not replayed", "payloadRetention has deleted");
     assertThat(rejects("show 1/0").out()).contains("no body", "payloadRetention");
   }
 

@@ -85,7 +85,7 @@ public final class Replay implements AutoCloseable {
       try {
         replay(reject, counted, results);
       } catch (ReplayPlan.NotReplayableException e) {
-        results.accept(new Result(reject.id(), false, "refused: " + e.getMessage()));
+        results.accept(new Result(reject.id(), false, "not replayed: " + e.getMessage()));
       }
       if (done.size() + pending.size() == BATCH_SIZE) {
         finishBatch(results);
@@ -120,7 +120,7 @@ public final class Replay implements AutoCloseable {
           && row.identity().equals(reject.identity())
           && !row.has(RejectReason.WINDOW_EXPIRED)) {
         String text =
-            "refused: the job rejected it again with %s (%s); upgrade the job, or drop it";
+            "not replayed: the job rejected it again with %s (%s); upgrade the job, or drop it";
         results.accept(new Result(reject.id(), false, text.formatted(row.reason(), row.detail())));
         pending.remove(row.id());
         repeated.add(row);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline down}. */
 @Command(
     name = "down",
-    description = "Stop the stack. Its data stays, and the next 'up' continues with it.",
+    description = "Stop the stack. Its data stays.",
     mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
 

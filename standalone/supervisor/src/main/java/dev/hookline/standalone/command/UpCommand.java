@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline up}. */
 @Command(
     name = "up",
-    description = "Start the whole stack on this machine, or do nothing when it is up.",
+    description = "Start the whole stack on this machine.",
     footer = {
       "",
       "Ports are chosen at the first start and kept; fix one by HOOKLINE_GATEWAY_PORT=8080,"
@@ -229,22 +229,11 @@ public final class UpCommand implements Callable<Integer> {
     if (!Files.exists(file)) {
       return page.toString();
     }
-    if (json || !stdoutIsTerminal()) {
+    if (json || CliContext.COLUMNS < 0) {
       return page + " (any user name; the password is in " + file + ")";
     }
     String password =
         URLEncoder.encode(Password.CONSOLE.read(stack), StandardCharsets.UTF_8).replace("+", "%20");
     return "http://hookline:%s@%s/sign-in".formatted(password, page.getRawAuthority());
-  }
-
-  /** {@code System.console()} cannot tell: some versions of Java also have a console in a pipe. */
-  private static boolean stdoutIsTerminal() {
-    try {
-      return Files.readSymbolicLink(Path.of("/proc/self/fd/1"))
-          .toString()
-          .matches("/dev/(pts/|tty).*");
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

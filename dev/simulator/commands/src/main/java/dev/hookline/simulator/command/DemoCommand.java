@@ -22,9 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline demo}. */
 @Command(
     name = "demo",
-    description =
-        "Start everything, send six months of a simulated company, kill a TaskManager, check the result, and"
-            + " print how fast the company delivers.",
+    description = "Start everything with a simulated company, and prove the counts.",
     footer = {
       "",
       "With --installation it only sends and checks, and starts or kills nothing;"
@@ -85,7 +83,7 @@ public final class DemoCommand implements Callable<Integer> {
       GitDemo demo = new GitDemo(context, terminal, git);
       if (installationOption.given(context).isPresent()
           || LocalInstallation.find(context).isPresent()) {
-        demo.run(installationOption.load(context));
+        demo.run(installationOption.load(context), /* exit= */ false);
       } else {
         demo.runOnNewStack(exit);
       }

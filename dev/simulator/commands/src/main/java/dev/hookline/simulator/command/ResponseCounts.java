@@ -93,7 +93,7 @@ final class ResponseCounts {
     return json;
   }
 
-  /** Returns a failed check if a delivery was rejected, and an error if a response is missing. */
+  /** Returns a failed check if a delivery was refused, and an error if a response is missing. */
   int exitCode() {
     if (failures.size() > unanswered()) {
       return ExitCode.CHECK_FAILED;

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "",
       "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
           + " --keep-times or --delivery. The body of a custom source is never changed.",
-      "Exit code 0 when each was acknowledged, 1 when one was rejected, 2 when one got no response."
+      "Exit code 0 when each was acknowledged, 1 when one was refused, 2 when one got no response."
     },
     mixinStandardHelpOptions = true)
 public final class SendCommand implements Callable<Integer> {

@@ -169,7 +169,7 @@ public final class AlertsDemo implements AutoCloseable {
     Sql failedStatus = Sql.of(FAILED_STATUS).bind("repo", repository.id());
     Polling.await("the row of the deployment", TIMEOUT)
         .until(() -> !analyst.text(failedStatus, "TSV").isEmpty());
-    DeliveryFigures.awaitFacts(installation, Demo.ORG);
+    Demo.awaitFacts(installation, Demo.ORG);
   }
 
   private void awaitSent(Installation installation, Terminal terminal) {

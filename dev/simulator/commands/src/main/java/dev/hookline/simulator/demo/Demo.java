@@ -12,10 +12,13 @@ import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.config.Secret;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.findings.FindingStore;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
+import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.traffic.Attempt;
@@ -47,12 +50,12 @@ public final class Demo {
   private static final int MAX_IN_FLIGHT = 128;
   private static final double KILL_AFTER_SHARE = 0.3;
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
 
   /** How far the clock of a gateway on another machine may be behind. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
-  /** Requests that the gateway must reject. */
+  /** Requests that the gateway must refuse. */
   private static final List<InvalidRequest> INVALID_REQUESTS =
       List.of(
           InvalidRequest.WRONG_SIGNATURE,
@@ -62,6 +65,12 @@ public final class Demo {
           InvalidRequest.BROKEN_JSON,
           InvalidRequest.NO_BODY,
           InvalidRequest.UNKNOWN_ORGANISATION);
+
+  private static final List<String> COMMANDS_TO_TRY =
+      List.of(
+          "where " + AcmeHistory.TICKET + " --org acme      # is this ticket live?",
+          "panel services --org acme     # the DORA metrics of each service",
+          "explain lead-time --org acme  # the changes behind that number");
 
   private final long startedNanos = System.nanoTime();
   private final CliContext context;
@@ -85,7 +94,7 @@ public final class Demo {
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
     DemoText.proof(terminal, report);
-    conclude(report);
+    terminal.result(report.json());
     return report.exitCode();
   }
 
@@ -101,28 +110,32 @@ public final class Demo {
           new CheckpointKill(
               stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
       DemoReport report = sendAndCheck(installation, kill);
-      DeliveryFigures figures = DeliveryFigures.read(installation, ORG);
-      report.json().set("delivery", figures.toJson());
+      terminal.log("waiting for the worker to compute the metrics");
+      awaitFacts(installation, ORG);
       DemoText.proof(terminal, report);
-      figures.show(terminal);
-      DemoText.nextCommands(terminal, exit);
+      DemoText.findings(terminal, installation, ORG);
+      DemoText.nextSteps(terminal, COMMANDS_TO_TRY, installation.console(), exit);
+      terminal.result(report.json());
       if (!exit) {
-        String secret = installation.webhookSecret(ORG, "github", context.environment());
-        DemoText.addresses(terminal, installation, new Secret(secret));
-      }
-      conclude(report);
-      DemoText.invitation(terminal);
-      if (!exit) {
-        stayUp(stack, terminal);
+        stack.awaitClosed();
       }
       return report.exitCode();
     }
   }
 
-  /** Blocks until the stack is stopped. */
-  static void stayUp(Supervisor stack, Terminal terminal) throws InterruptedException {
-    terminal.log("everything stays up; Ctrl-C stops it, the data stays");
-    stack.awaitClosed();
+  /**
+   * Waits until the facts include all objects that are stored now, and updates the findings of an
+   * organisation.
+   */
+  static void awaitFacts(Installation installation, String org) {
+    FactProgress facts = new FactProgress(installation.analyst());
+    Instant now = facts.read().now();
+    FactProgress.Reading reading =
+        facts.await(FactProgress.ALL, now, CATCH_UP_TIMEOUT, Sleeper.SYSTEM);
+    if (!reading.includes(now)) {
+      throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
+    }
+    installation.writer().ifPresent(writer -> new FindingStore(writer).update(org, reading.now()));
   }
 
   /** Starts the local stack, and fails if its job does not run. */
@@ -153,11 +166,6 @@ public final class Demo {
     if (stored.version() == 0 && Files.exists(file)) {
       table.replace(stored, CatalogDocument.load(file));
     }
-  }
-
-  private void conclude(DemoReport report) {
-    terminal.print(report.verdict());
-    terminal.result(report.json());
   }
 
   /** Sends, audits, and compares the history with the rows. The kill is null for a remote stack. */
@@ -209,7 +217,8 @@ public final class Demo {
         Progress progress = terminal.progress("sending")) {
       INVALID_REQUESTS.forEach(
           invalid -> sendInvalid(invalid, workload.invalid(invalid), sender, log));
-      progress.setStep(workload.size() + " deliveries; retrying until each has a final response");
+      progress.setStep(
+          Cell.count(workload.size(), "webhook") + "; retrying until each has a final response");
       traffic.start();
       if (kill != null) {
         terminal.log("a TaskManager will be killed on purpose");
@@ -267,7 +276,7 @@ public final class Demo {
           new Audit(
                   installation.connections(),
                   Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
-                  AUDIT_TIMEOUT,
+                  CATCH_UP_TIMEOUT,
                   step -> {})
               .run();
       AuditLog.add(installation.writer(), report).ifPresent(terminal::log);

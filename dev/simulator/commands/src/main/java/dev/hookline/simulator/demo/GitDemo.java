@@ -7,14 +7,12 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
-import dev.hookline.cli.command.FindingsCommand;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.RepositoryIdentity;
-import dev.hookline.reports.api.FindingsAnswer;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
@@ -50,24 +48,24 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
   /** Starts the local stack and imports. Without {@code exit}, blocks until the stack stops. */
   public void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
-      run(stack.installation());
-      if (exit) {
-        terminal.print(CliContext.COMMAND + " up --detach starts it again.");
-      } else {
-        Demo.stayUp(stack, terminal);
+      run(stack.installation(), exit);
+      if (!exit) {
+        stack.awaitClosed();
       }
     }
   }
 
-  /** Uses an installation that is up. */
-  public void run(Installation installation) throws IOException, InterruptedException {
+  /** Uses an installation that is up. With {@code exit}, the caller then stops it. */
+  public void run(Installation installation, boolean exit)
+      throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
     ImportCommand.awaitJob(installation, terminal);
     try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the worker to link the commits to the tags");
-      DeliveryFigures.awaitFacts(installation, ORG);
+      Demo.awaitFacts(installation, ORG);
     }
+    terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     RepositoryIdentity repository = countedAs(installation);
     JsonNode days =
         installation
@@ -83,18 +81,14 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       ResultTable table =
           new PanelReader(installation.analyst(), PeopleVisibility.HIDDEN).panel(dora, filter);
       terminal.print("");
-      terminal.print(dora.title() + " · " + filter);
-      terminal.print(TextTable.of(table));
-      terminal.print("");
-      terminal.print("A squash hides coding and review time.");
-      terminal.print(
-          "Git knows no incidents, so it shows few failures. See docs/connect/import.md#import-a-clone.");
-      terminal.print("");
-      FindingsCommand.print(
-          terminal, ORG, FindingsAnswer.read(installation.analyst(), ORG, "", ""));
+      terminal.printLine(dora.title() + " · " + filter);
+      terminal.printTable(TextTable.of(table), "no data");
+      terminal.printLine(
+          "A squash hides coding and review time. Git knows no incidents, so it shows few failures."
+              + " See docs/connect/import.md#import-a-clone.");
     }
-    terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
-    printNextSteps(installation, filter);
+    DemoText.findings(terminal, installation, ORG);
+    printNextSteps(installation, filter, exit);
   }
 
   /** Returns the repository that the clone counts as: a known repository with its name, if any. */
@@ -140,20 +134,21 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     return from.plusMonths(6).isBefore(to) ? "month" : "week";
   }
 
-  private void printNextSteps(Installation installation, PanelFilter filter) {
+  private void printNextSteps(Installation installation, PanelFilter filter, boolean exit) {
     LocalDate from = LocalDate.ofInstant(filter.from(), UTC);
     LocalDate to = LocalDate.ofInstant(filter.to(), UTC);
-    terminal.print("");
-    terminal.print(
-        "try         %s explain lead-time --org %s --repo '%s' --from %s --to %s"
-            .formatted(CliContext.COMMAND, filter.org(), filter.repo(), from, to));
+    String options =
+        " --org %s --repo '%s' --from %s --to %s".formatted(ORG, filter.repo(), from, to);
+    List<String> commands =
+        List.of(
+            "explain lead-time" + options,
+            "panel slow-changes" + options,
+            "catalog suggest --org " + ORG);
     String query =
         "/?org=%s&repo=%s&from=%s&to=%s&period=%s"
             .formatted(
                 filter.org(), URLEncoder.encode(filter.repo(), UTF_8), from, to, filter.period());
-    installation
-        .console()
-        .ifPresent(
-            page -> terminal.print("web page    " + page.resolve(query) + "   <- open this"));
+    DemoText.nextSteps(
+        terminal, commands, installation.console().map(page -> page.resolve(query)), exit);
   }
 }

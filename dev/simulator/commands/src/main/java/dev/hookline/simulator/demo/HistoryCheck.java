@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * it starts from Kafka's records.
  *
  * @param lost acknowledged deliveries without a row
- * @param unexpected deliveries that have a row, but were rejected or never sent
+ * @param unexpected deliveries that have a row, but were refused or never sent
  */
 record HistoryCheck(Set<String> lost, Set<String> unexpected) {
 

@@ -2,14 +2,20 @@ package dev.hookline.simulator.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.cli.installation.Installations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Command;
 
 class HooklineMainTest {
 
@@ -29,6 +35,48 @@ class HooklineMainTest {
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err())
         .contains("up", "down", "status", "send", "query", "migrate", "logs", "Exit codes");
+  }
+
+  @Test
+  void everyCommandIsInAGroupOnOneShortLineAndStartingComesFirst() {
+    String help = CommandRun.of(home, "help").out();
+
+    assertThat(help).contains("Start and stop:\n  demo  ");
+    assertThat(
+            Stream.concat(
+                CommandFactory.COMMANDS.stream(),
+                CliPlugin.all().stream().flatMap(plugin -> plugin.commands().stream())))
+        .map(type -> type.getAnnotation(Command.class))
+        .allSatisfy(
+            command ->
+                assertThat(help)
+                    .contains("  %-10s  %s".formatted(command.name(), command.description()[0])));
+    assertThat(help.lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void helpIsAlsoACommand() {
+    assertThat(CommandRun.of(home, "help", "connect", "stripe").out())
+        .startsWith("Usage: hookline connect stripe");
+    assertThat(CommandRun.of(home, "help", "connect").out())
+        .contains("\n  github  ", "stripe, ")
+        .doesNotContain("\n  stripe  ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stauts --json, status",
+    "help fndings, findings",
+    "hlep, help",
+    "connect githb acme, github",
+    "connect strpe --help, stripe"
+  })
+  void aMistypedCommandGetsASuggestion(String typed, String meant) {
+    CommandRun run = CommandRun.of(home, typed.split(" ", -1));
+
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("is unknown; did you mean " + meant + "?").hasLineCount(2);
   }
 
   @Test

@@ -32,7 +32,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
   }
 
   void theDemoGivesOneMessageWhichTheCommandsShow() throws IOException {
-    assertThat(demo.play(target(), new Home(home), new Terminal(System.out, System.out, false)))
+    assertThat(demo.play(target(), new Home(home), new Terminal(System.out, System.out, false, 0)))
         .startsWith("Exactly one message");
     String id =
         run("outbox", "list", "--state=sent", "--to=team", "--limit=1000")

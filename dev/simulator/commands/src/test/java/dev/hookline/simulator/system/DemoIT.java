@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.demo.DemoWorkload;
 import dev.hookline.simulator.organisation.Webhook;
@@ -74,8 +75,7 @@ class DemoIT {
                     ""))
             .log(HOME.resolve("demo.log"))
             .start();
-    process.awaitReady(
-        "its result", () -> output().contains("everything stays up"), Duration.ofMinutes(15));
+    process.awaitReady("its result", () -> output().contains("\"audit\":"), Duration.ofMinutes(15));
   }
 
   @AfterAll
@@ -131,7 +131,9 @@ class DemoIT {
   @Test
   void everyAcknowledgedDeliveryIsCountedOnceThoughATaskManagerDiesInACheckpoint(
       TestReporter reporter) throws IOException {
-    assertThat(output()).contains("demo passed:", "web page    http://127.0.0.1:");
+    assertThat(output())
+        .contains("demo passed:", "7 invalid refused", "Open the web page: http://127.0.0.1:");
+
     JsonNode demo =
         new ObjectMapper()
             .readTree(
@@ -146,10 +148,17 @@ class DemoIT {
     assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
     assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
 
-    List<JsonNode> values = demo.at("/delivery/weeks").findValues("value");
-    assertThat(values).hasSize(5);
-    assertThat(values.subList(0, 2)).allMatch(value -> value.asDouble() > 0);
-    JsonNode leadTime = demo.at("/delivery/lead_time_seconds");
+    JsonNode leadTime =
+        Installation.load(new Home(HOME).installationFile(), System.getenv())
+            .analyst()
+            .query(
+                Sql.of(
+                    """
+                    SELECT avg(coding_seconds) AS coding, avg(pickup_seconds) AS pickup,
+                      avg(review_seconds) AS review, avg(deploy_seconds) AS deploy, avg(lead_seconds) AS total
+                    FROM v_changes
+                    WHERE org = 'acme' AND counted AND deployed_at > now() - INTERVAL 4 WEEK"""))
+            .at("/data/0");
     double parts = 0;
     for (String part : List.of("coding", "pickup", "review", "deploy")) {
       assertThat(leadTime.path(part).asDouble()).as(part).isPositive();
