@@ -30,6 +30,8 @@ SELECT
     monday,
     if(team = '', {org:String}, concat('team ', team)) AS name,
     multiIf(
+        finding_count = 0 AND tested_series = 0,
+            'Nothing could be tested, because there is too little data. A test needs 10 weeks with data, and 12 changes or deployments.',
         finding_count = 0, 'None. Where there is little data, a shift can go unnoticed.',
         finding_count > 5, concat('The first 5 of ', toString(finding_count), '.'), '') AS finding_summary,
     top_findings.2 AS finding,
@@ -56,11 +58,21 @@ FROM
 ) AS all_teams
 LEFT JOIN
 (
-    SELECT arrayJoin(arrayPushBack(teams, '')) AS team, count() AS finding_count, groupArraySorted(5)((position, text, detail)) AS top_findings
+    SELECT
+        arrayJoin(arrayPushBack(teams, '')) AS team,
+        count() AS finding_count,
+        groupArraySorted(5)((
+            position, text, trimLeft(concat(detail, arrayStringConcat(arrayMap(line -> concat(' ', line, '.'), effects)))))) AS top_findings
     FROM v_findings
-    WHERE org = {org:String}
+    WHERE org = {org:String} AND position = main_position
     GROUP BY team
 ) AS team_findings USING team
+LEFT JOIN
+(
+    SELECT arrayJoin([owner, '']) AS team, count() AS tested_series
+    FROM (SELECT team AS owner FROM internal_series WHERE org = {org:String} AND verdict <> 'too little data')
+    GROUP BY team
+) AS team_series USING team
 LEFT JOIN
 (
     SELECT

@@ -30,6 +30,7 @@ paths:
       description: >-
         What changed in delivery in the last 26 weeks, and since when: shifts of metrics, stalled services,
         and flaky or starved CI jobs. The most important finding is first.
+        Rows with the same main_position have one cause, so count them as one problem.
       parameters:
         - $ref: "#/components/parameters/org"
         - $ref: "#/components/parameters/team"
@@ -135,12 +136,12 @@ components:
         org: {type: string}
         warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
         computed_at: {type: [string, "null"], format: date-time, description: "Null before the first computation."}
-        tested_series: {type: integer}
+        tested_series: {type: integer, description: "If it is 0, there was too little data to test any metric for a shift."}
         series_with_too_little_data: {type: integer}
         findings: {type: array, items: {$ref: "#/components/schemas/Finding"}, description: "Rows of the view v_findings."}
     Finding:
       type: object
-      required: [position, kind, subject_kind, subject, services, teams, repo_id, metric, is_worse, since, unit, previous_value, value, p_value, stage, text, detail, weeks, weekly_values]
+      required: [position, kind, subject_kind, subject, services, teams, repo_id, metric, is_worse, since, unit, previous_value, value, p_value, stage, text, detail, weeks, weekly_values, main_position, effects]
       properties:
         position: {type: integer}
         kind: {type: string, description: "shift, stall, flaky job or starved job."}
@@ -161,6 +162,8 @@ components:
         detail: {type: string}
         weeks: {type: array, items: {type: string}, description: "The Monday of each week."}
         weekly_values: {type: array, items: {type: [number, "null"]}}
+        main_position: {type: integer, description: "The position of the main finding that this row is an effect of. A main finding has its own position."}
+        effects: {type: array, items: {type: string}, description: "The effects of a main finding, as short lines."}
     Where:
       type: object
       required: [org, warnings, query, truncated, message, issues, changes, deployments, incidents, deliveries]

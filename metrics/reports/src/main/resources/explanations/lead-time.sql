@@ -1,12 +1,14 @@
 -- title: Lead time
 -- unit: seconds
 -- total: median
+-- value: lead time
 -- about: From the first commit of a change to its deployment to production.
 SELECT
     at,
     name AS object,
     title,
     toFloat64(lead_seconds) AS value,
+    coding_seconds, pickup_seconds AS first_review_seconds, review_seconds, deploy_seconds,
     c.counted AS counted,
     ifNull(c.why_not, '') AS why_not,
     concat('change:', change_key) AS link,

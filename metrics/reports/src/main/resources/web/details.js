@@ -1,4 +1,4 @@
-// The details dialog: a metric's explanation, and the events of one object.
+// The details dialog: a metric's explanation, the rows of a panel, and the events of one object.
 import { filters, navigate, link, parameter, parameters, query } from "./url.js";
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
@@ -16,7 +16,7 @@ export const showDetails = poller(async (isOutdated) => {
     dialog.showModal();
   }
   try {
-    const view = await (parameter("entity") ? events() : explanation());
+    const view = await selectedView();
     if (!isOutdated()) show(...view);
   } catch (error) {
     if (!isOutdated()) show("Not loaded", element("p", { role: "alert" }, error.message));
@@ -25,7 +25,20 @@ export const showDetails = poller(async (isOutdated) => {
 });
 
 function isSelected() {
-  return parameter("explain") || parameter("entity");
+  return parameter("explain") || parameter("list") || parameter("entity");
+}
+
+function selectedView() {
+  if (parameter("entity")) return events();
+  return parameter("list") ? list() : explanation();
+}
+
+/** Returns the page's filters. For a finding, its subject ("of") and date ("since") replace them within the dialog. */
+function dialogFilters() {
+  const [, kind, subject] = /^(\w+):(.*)$/s.exec(parameter("of")) ?? [];
+  if (!kind) return filters();
+  const name = { service: "service", team: "team", repository: "repo" }[kind];
+  return { ...parameters("org", "tz"), ...(name && { [name]: subject }), from: parameter("since") };
 }
 
 function show(title, ...content) {
@@ -35,7 +48,7 @@ function show(title, ...content) {
 }
 
 function explanationLink(changes) {
-  return link({ ...parameters("explain", "at", "series"), ...changes });
+  return link({ ...parameters("explain", "at", "series", "of", "since"), ...changes });
 }
 
 function cellOf({ columns }, row, name) {
@@ -45,7 +58,7 @@ function cellOf({ columns }, row, name) {
 async function explanation() {
   const { title, about, filter, total, notCounted, candidates, table } = await get("explain", {
     name: parameter("explain"),
-    ...filters(),
+    ...dialogFilters(),
     ...parameters("at", "series"),
   });
   const entity = table.columns.findIndex(({ name }) => name === "entity_id");
@@ -73,6 +86,25 @@ async function explanation() {
     ),
     candidates > 0 && element("div", { class: "actions" }, csvButton(table, title)),
     candidates > 0 && tableView(table, "Candidates", eventsLink),
+  ];
+}
+
+async function list() {
+  const name = parameter("list");
+  const [pages, { filter, table }] = await Promise.all([
+    get("pages"),
+    get("panel", { name, ...dialogFilters() }),
+  ]);
+  const { title, about } = Object.values(pages)
+    .flat()
+    .find((panel) => panel.name === name);
+  return [
+    title,
+    element("p", {}, filter),
+    ...noteViews(table),
+    element("p", {}, about),
+    table.rows.length > 0 && element("div", { class: "actions" }, csvButton(table, title)),
+    table.rows.length > 0 ? tableView(table, title) : element("p", { class: "empty" }, "None"),
   ];
 }
 

@@ -7,11 +7,13 @@ const NOT_COMPUTED =
   "Nothing has been tested yet. The worker computes the findings once an hour, and 'hookline findings --refresh' computes them now.";
 const NONE =
   "Nothing was found. That does not mean that all is well: the test misses small shifts, and problems older than 26 weeks.";
+const NOT_TESTED =
+  "could be tested, because there is too little data. A test needs 10 weeks with data, and 12 changes or deployments.";
 /** The panels that list the rows of a finding. The rows of a shift are in its explanation. */
 const LISTS = {
-  stall: { page: "delivery", panel: "not-yet-live", text: "See what waits" },
-  "flaky job": { page: "ci", panel: "jobs", text: "See the jobs" },
-  "starved job": { page: "ci", panel: "jobs", text: "See the jobs" },
+  stall: { panel: "not-yet-live", text: "See what waits" },
+  "flaky job": { panel: "jobs", text: "See the jobs" },
+  "starved job": { panel: "jobs", text: "See the jobs" },
 };
 const LEVELS = { worse: "bad", stall: "bad", better: "good" };
 const SHIFTED_ROWS = {
@@ -37,20 +39,20 @@ export function findingViews({ columns, rows }, link) {
     .map((row) => field(row, "value"))
     .filter(({ kind }) => kind)
     .map((finding) => findingView(finding, link));
+  const { tested_series: tested, small_series: small } = field(rows[0], "value");
+  if (items.length === 0 && tested === 0) {
+    return [element("p", { class: "nothing" }, `Nothing ${NOT_TESTED}`)];
+  }
+  const coverage =
+    tested > 0
+      ? `${tested} of ${tested + small} metrics had enough data for the test at ${field(rows[0], "text").computed_at}.`
+      : `Nothing else ${NOT_TESTED}`;
   return [
     items.length > 0
       ? folded(element("ol", {}, items), FIRST_FEW)
       : element("p", { class: "nothing" }, NONE),
-    coverageView(field(rows[0], "text")),
+    element("p", { class: "legend" }, coverage),
   ];
-}
-
-function coverageView({ tested_series: tested, small_series: small, computed_at: computedAt }) {
-  return element(
-    "p",
-    { class: "legend" },
-    `Metrics checked for a lasting change: ${tested}. Metrics with too little data to tell: ${small}. Last check: ${computedAt}.`,
-  );
 }
 
 function findingView(finding, link) {
@@ -65,7 +67,7 @@ function findingView(finding, link) {
       "div",
       { class: "subject" },
       element("h3", {}, subject),
-      element("span", { class: "label" }, capitalized(subjectKind)),
+      subjectKind !== "service" && element("span", { class: "label" }, capitalized(subjectKind)),
       element("span", { class: "tag" }, capitalized(state)),
     ),
     element(
@@ -79,6 +81,7 @@ function findingView(finding, link) {
         " ",
         link && element("a", { href: rowsLink(finding, link) }, linkText),
       ),
+      finding.effects.map((line) => element("p", { class: "effect" }, line)),
     ),
     finding.weeks.length > 0 && weeksView(finding),
   );
@@ -89,15 +92,12 @@ function withUnbrokenUnits(text) {
   return text.replace(/(\d) (?=%|(d|h|min|s)\b)/g, "$1\u00a0");
 }
 
-/** Returns the URL of a finding's rows. It replaces the filters by the finding's subject and time range. */
-function rowsLink({ kind, subject, subject_kind: subjectKind, metric, since_day: from }, link) {
-  const name = { service: "service", team: "team", repository: "repo" }[subjectKind];
-  const filter = { service: "", team: "", repo: "", ...(name && { [name]: subject }) };
-  const list = LISTS[kind];
-  const range = kind === "stall" ? {} : { from, to: "", period: "" };
-  return list
-    ? `${link({ ...filter, ...range, page: list.page })}#panel-${list.panel}`
-    : link({ ...filter, ...range, explain: metric });
+/** Returns the URL of the dialog with a finding's rows. The page keeps its filters. */
+function rowsLink({ kind, subject, subject_kind: subjectKind, metric, stage, since_day }, link) {
+  const rows = LISTS[kind]
+    ? { list: LISTS[kind].panel }
+    : { explain: metric, series: stage.replace("pickup", "first-review") };
+  return link({ ...rows, of: `${subjectKind}:${subject}`, since: since_day });
 }
 
 /** Draws a bar for each week. The weeks since the finding began are coloured and shaded. */

@@ -52,18 +52,19 @@ abstract class FindingChecks {
 
   @Test
   void theFirstFewComeFirstAsTextAndTheOthersOnDemand() throws IOException {
-    compute(hostile, shift, stall, job, hostile.replace("true", "false"), hostile);
+    compute(hostile, shift, stall, job, hostile, hostile.replace("true", "false"));
     console.open("org=acme&from=3d", PeopleVisibility.HIDDEN);
 
     assertThat(browser.texts("#page > :first-child h2")).containsExactly("Findings");
-    assertThat(visibleStates()).containsExactly("Worse", "Worse", "Worse", "Stall");
-    assertThat(browser.texts(".findings h3")).startsWith(HTML, HTML, "acme/shop", "acme/shop");
+    assertThat(visibleStates()).containsExactly("Worse", "Worse", "Stall", "Flaky job");
+    assertThat(browser.texts(".findings h3"))
+        .startsWith(HTML, "acme/shop", "acme/shop", "acme/shop");
     assertThat(browser.texts(".weeks > :first-child"))
         .containsSubsequence(
             "Lead time, by week", "Deployments, by week", "Flaky failures, by week");
     assertHostileNamesAreText();
     browser.click(".findings .more");
-    assertThat(visibleStates()).endsWith("Stall", "Flaky job", "Better");
+    assertThat(visibleStates()).endsWith("Flaky job", "Worse", "Better");
     console.assertAccessibleInBothThemes();
 
     console.openReport("acme");
@@ -72,21 +73,40 @@ abstract class FindingChecks {
   }
 
   @Test
-  void eachKindLeadsToItsRows() {
-    compute(shift, stall, job);
-    console.open("org=acme&team=shop&from=4d");
+  void eachKindShowsItsRowsAndThePageKeepsItsFilters() {
+    compute(shift.replace("\"is_worse\"", "\"stage\": \"pickup\", \"is_worse\""), stall, job);
+    String query = "?org=acme&team=shop&from=4d";
+    console.open(query.substring(1));
     browser.click(".findings li:nth-child(1) a");
     browser.awaitText("dialog[open] .total", "the median of");
-    assertThat(browser.evaluate("location.search").asText())
-        .isEqualTo("?org=acme&service=acme%2Fshop&from=" + since + "&explain=lead-time");
-    browser.click("dialog button");
+    assertThat(browser.texts("dialog p").get(0)).contains("service acme/shop");
+    assertThat(browser.texts("dialog th")).contains("Wait for the first review");
+    closeDialog(query);
 
-    browser.awaitText("#scope", "service acme/shop");
     browser.click(".findings li:nth-child(2) a");
-    awaitScrolledTo("not-yet-live");
+    browser.awaitText("dialog[open] h2", "not yet live");
+    closeDialog(query);
+
     browser.click(".findings li:nth-child(3) a");
-    browser.awaitText("#scope", "acme, acme/shop, ");
-    awaitScrolledTo("jobs");
+    browser.awaitText("dialog[open] h2 + p", "acme, acme/shop, ");
+    closeDialog(query);
+  }
+
+  @Test
+  void anEffectIsALineBeneathItsMainFinding() {
+    writer.text(
+        """
+        INSERT INTO findings FORMAT JSONEachRow {"org": "acme", "computed_at": "%s 06:30:00",
+          "findings": [%s, %s], "main_positions": [1, 1], "effect_lines": [["Also slower: team shop"], []]}
+        """
+            .formatted(since, shift, finding("shift", "team", "shop", "lead-time")),
+        "TSV");
+    console.open("org=acme&team=shop&from=8d");
+
+    assertThat(browser.texts(".findings h3")).containsExactly("acme/shop");
+    assertThat(browser.texts(".findings .effect")).containsExactly("Also slower: team shop");
+    assertThat(browser.texts(".findings .legend").get(0))
+        .startsWith("Nothing else could be tested");
   }
 
   @Test
@@ -121,9 +141,12 @@ abstract class FindingChecks {
     compute();
     console.open("org=acme&from=6d");
     assertThat(browser.texts(".findings").get(0))
-        .contains("does not mean that all is well", "for a lasting change: 2.")
-        .contains("too little data to tell: 1.", since.plusWeeks(2) + " 06:30");
+        .contains("does not mean that all is well", "2 of 3 metrics had enough data")
+        .contains("for the test at " + since.plusWeeks(2) + " 06:30");
     assertThat(browser.texts("[data-mark], [data-sign]")).isEmpty();
+
+    console.open("org=acme&team=search&service=acme/shop&from=6d");
+    browser.awaitText(".findings", "Nothing could be tested, because there is too little data.");
   }
 
   private void assertHostileNamesAreText() {
@@ -137,10 +160,9 @@ abstract class FindingChecks {
         "[...document.querySelectorAll('.findings li .tag')].filter(e => e.offsetParent).map(e => e.textContent)");
   }
 
-  private void awaitScrolledTo(String panel) {
-    browser.awaitTrue(
-        "scrollY > 0 && document.querySelector('#panel-%s')?.getBoundingClientRect().top < innerHeight"
-            .formatted(panel));
+  private void closeDialog(String expectedQuery) {
+    browser.click("dialog button");
+    browser.awaitTrue("location.search === '%s'".formatted(expectedQuery));
   }
 
   private void compute(String... findings) {

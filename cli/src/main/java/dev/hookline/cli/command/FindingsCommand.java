@@ -18,6 +18,7 @@ import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ParameterException;
 import java.time.Instant;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -72,18 +73,20 @@ public final class FindingsCommand extends InstallationCommand {
     }
   }
 
-  /** Prints the findings of a {@link FindingsAnswer}, and how many series were tested. */
+  /** Prints the main findings of a {@link FindingsAnswer} with their effects, and the coverage. */
   public static void print(Terminal terminal, String org, JsonNode answer) {
     answer.get("findings").forEach(finding -> printFinding(terminal, org, finding));
     terminal.print(summary(answer));
   }
 
   private static void printFinding(Terminal terminal, String org, JsonNode finding) {
-    String detail = finding.get("detail").asText();
-    terminal.printLine(finding.get("text").asText());
-    if (!detail.isEmpty()) {
-      terminal.print("  " + ControlCharacters.toOneLine(detail));
+    if (!finding.get("position").equals(finding.get("main_position"))) {
+      return;
     }
+    terminal.printLine(finding.get("text").asText());
+    Stream.concat(Stream.of(finding.get("detail")), finding.get("effects").valueStream())
+        .filter(line -> !line.asText().isEmpty())
+        .forEach(line -> terminal.print("  " + ControlCharacters.toOneLine(line.asText())));
     terminal.print("  Rows: " + ControlCharacters.toOneLine(rowsCommand(org, finding)));
     terminal.print("");
   }
@@ -100,30 +103,29 @@ public final class FindingsCommand extends InstallationCommand {
     String subject = finding.get("subject").asText();
     String quoted =
         subject.matches("[\\w./-]+") ? subject : "'" + subject.replace("'", "'\\''") + "'";
-    String filter =
-        switch (finding.get("subject_kind").asText()) {
-          case "service" -> " --service " + quoted;
-          case "team" -> " --team " + quoted;
-          case "repository" -> " --repo " + quoted;
-          default -> "";
-        };
-    return "%s %s --org %s%s".formatted(COMMAND, command, org, filter);
+    String option = finding.get("subject_kind").asText().replace("repository", "repo");
+    String filter = option.equals("organisation") ? "" : " --" + option + " " + quoted;
+    String stage = finding.get("stage").asText().replace("pickup", "first-review");
+    String series = stage.isEmpty() ? "" : " --series " + stage;
+    return "%s %s --org %s%s%s".formatted(COMMAND, command, org, filter, series);
   }
 
   private static String summary(JsonNode result) {
     if (result.get("computed_at").isNull()) {
       return "The findings are not computed yet. Wait for the worker, or add --refresh.";
     }
-    if (result.get("tested_series").asLong() == 0) {
-      return "The last 26 weeks have too little data to tell whether a metric has shifted.";
+    long tested = result.get("tested_series").asLong();
+    boolean isEmpty = result.get("findings").isEmpty();
+    if (tested == 0) {
+      return (isEmpty ? "Nothing" : "Nothing else")
+          + " could be tested, because there is too little data."
+          + " A test needs 10 weeks with data, and 12 changes or deployments.";
     }
-    return "%s%s series were tested at %s, and %s have too little data to tell."
+    return "%s%d of %d metrics had enough data for the test at %s."
         .formatted(
-            result.get("findings").isEmpty()
-                ? "Nothing was found, but a small shift can hide in noise. "
-                : "",
-            result.get("tested_series").asText(),
-            result.get("computed_at").asText().replaceFirst("T(.....).*", " $1 UTC"),
-            result.get("series_with_too_little_data").asText());
+            isEmpty ? "Nothing was found, but a small shift can hide in noise. " : "",
+            tested,
+            tested + result.get("series_with_too_little_data").asLong(),
+            result.get("computed_at").asText().replaceFirst("T(.....).*", " $1 UTC"));
   }
 }

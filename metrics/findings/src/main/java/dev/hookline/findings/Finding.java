@@ -3,7 +3,9 @@ package dev.hookline.findings;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.Literals;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,13 @@ record Finding(
     Values values,
     Sentences sentences,
     Chart chart) {
+
+  /** Problems come first. Among them, the shifts of services lead, the most certain first. */
+  static final Comparator<Finding> BY_IMPORTANCE =
+      Comparator.comparing((Finding finding) -> !finding.isWorse())
+          .thenComparing(finding -> !finding.subject().kind().equals(Subject.SERVICE))
+          .thenComparing(
+              finding -> finding.values().pValue(), Comparator.nullsLast(Double::compare));
 
   record Values(
       Measure.Unit unit, @Nullable Double previous, double current, @Nullable Double pValue) {}
@@ -37,7 +46,7 @@ record Finding(
             .put("repo_id", subject.repoId())
             .put("metric", metric)
             .put("is_worse", isWorse)
-            .put("since", FindingStore.timestamp(since))
+            .put("since", Literals.TIME.format(since))
             .put("unit", values.unit().name().toLowerCase(Locale.ROOT))
             .put("previous_value", values.previous())
             .put("value", values.current())

@@ -4,19 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Computes findings from the facts, and stores them for {@code v_findings}. A computation is one
@@ -29,9 +25,6 @@ public record FindingStore(ClickHouseClient clickhouse) {
 
   /** The worker computes an organisation's findings again after this time. */
   public static final Duration MAX_AGE = Duration.ofHours(1);
-
-  private static final DateTimeFormatter TIMESTAMP =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   private static final Sql TIMEZONE =
       Sql.of("SELECT timezone FROM internal_timezones WHERE org = {org:String}");
@@ -73,10 +66,10 @@ public record FindingStore(ClickHouseClient clickhouse) {
     FindingReader reader = new FindingReader(clickhouse, weeks);
     ShiftFindings shifts = new ShiftFindings(reader.histories(), weeks);
     ObjectNode row = JsonNodeFactory.instance.objectNode();
-    row.put("org", org).put("computed_at", timestamp(now));
-    ArrayNode findings = row.putArray("findings");
-    byImportance(shifts.findings, reader.stalls(), reader.jobs())
-        .forEach(finding -> findings.add(finding.toJson()));
+    row.put("org", org).put("computed_at", Literals.TIME.format(now));
+    List<Finding> findings = new ArrayList<>();
+    List.of(shifts.findings, reader.stalls(), reader.jobs()).forEach(findings::addAll);
+    putFindings(row, FindingGroup.of(findings));
     ArrayNode series = row.putArray("series");
     for (ShiftFindings.Verdict verdict : shifts.verdicts) {
       series
@@ -84,33 +77,25 @@ public record FindingStore(ClickHouseClient clickhouse) {
           .put("subject_kind", verdict.subject().kind())
           .put("subject", verdict.subject().name())
           .put("metric", verdict.metric())
-          .put("verdict", verdict.verdict())
-          .put("items", verdict.items());
+          .put("verdict", verdict.verdict());
     }
     clickhouse.insert("findings", "JSONEachRow", row.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /**
-   * Puts one shift for the worse of each service first, and then the stalls. The other shifts often
-   * repeat these, so they follow. Shifts for the better come last.
-   */
-  private static List<Finding> byImportance(
-      List<Finding> shifts, List<Finding> stalls, List<Finding> jobs) {
-    Set<Subject> seen = new HashSet<>();
-    List<Finding> leading = new ArrayList<>();
-    List<Finding> further = new ArrayList<>();
-    for (Finding shift : shifts) {
-      boolean isService = shift.subject().kind().equals(Subject.SERVICE);
-      (shift.isWorse() && isService && seen.add(shift.subject()) ? leading : further).add(shift);
+  /** Stores each main finding, followed by its effects. The three arrays have the same indexes. */
+  private static void putFindings(ObjectNode row, List<FindingGroup> groups) {
+    ArrayNode findings = row.putArray("findings");
+    ArrayNode mainPositions = row.putArray("main_positions");
+    ArrayNode effectLines = row.putArray("effect_lines");
+    for (FindingGroup group : groups) {
+      int mainPosition = findings.add(group.main().toJson()).size();
+      mainPositions.add(mainPosition);
+      group.effectLines().forEach(effectLines.addArray()::add);
+      for (Finding effect : group.effects()) {
+        findings.add(effect.toJson());
+        mainPositions.add(mainPosition);
+        effectLines.addArray();
+      }
     }
-    leading.sort(Comparator.comparing(shift -> shift.values().pValue()));
-    List<Finding> ordered = new ArrayList<>();
-    List.of(leading, stalls, further, jobs).forEach(ordered::addAll);
-    ordered.sort(Comparator.comparing(finding -> !finding.isWorse()));
-    return ordered;
-  }
-
-  static String timestamp(Instant time) {
-    return TIMESTAMP.format(time);
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.findings;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,21 +35,15 @@ final class ShiftFindings {
   }
 
   /** A row of {@code internal_series}. */
-  record Verdict(Subject subject, String metric, String verdict, int items) {}
+  record Verdict(Subject subject, String metric, String verdict) {}
 
   /** The parts of the lead time. */
-  private enum Stage {
-    CODING("The time for coding"),
-    PICKUP("The wait for the first review"),
-    REVIEW("The time from the first review to the merge"),
-    DEPLOY("The wait for the deployment");
-
-    final String label;
-
-    Stage(String label) {
-      this.label = label;
-    }
-  }
+  private static final Map<Measure, String> STAGES =
+      Map.of(
+          Measure.CODING, "The time for coding",
+          Measure.PICKUP, "The wait for the first review",
+          Measure.REVIEW, "The time from the first review to the merge",
+          Measure.DEPLOY, "The wait for the deployment");
 
   private record Key(Subject subject, Tested tested) {}
 
@@ -81,17 +76,17 @@ final class ShiftFindings {
           shift.ifPresent(found -> findings.add(finding(history, tested, found)));
           verdict = shift.isPresent() ? "shift" : "no shift";
         }
-        int items = history.items(tested.measure).items().length;
-        verdicts.add(new Verdict(key.subject(), tested.metric, verdict, items));
+        verdicts.add(new Verdict(key.subject(), tested.metric, verdict));
       }
     }
   }
 
   private Finding finding(SubjectHistory history, Tested tested, Shift shift) {
-    Optional<Stage> stage = tested == Tested.LEAD_TIME ? stage(history, shift) : Optional.empty();
+    Optional<Measure> stage = tested == Tested.LEAD_TIME ? stage(history, shift) : Optional.empty();
     List<String> details = new ArrayList<>();
     stage.ifPresent(
-        part -> details.add(part.label + (shift.hasGrown() ? " grew most." : " shrank most.")));
+        part ->
+            details.add(STAGES.get(part) + (shift.hasGrown() ? " grew most." : " shrank most.")));
     Coincidences.describe(history, shift).ifPresent(details::add);
     describeReturn(shift).ifPresent(details::add);
     String text =
@@ -118,10 +113,10 @@ final class ShiftFindings {
   }
 
   /** Returns the part whose median moved most, if it accounts for a quarter of the shift. */
-  private static Optional<Stage> stage(SubjectHistory history, Shift shift) {
-    Map<Stage, Double> shares = new LinkedHashMap<>();
-    for (Stage stage : Stage.values()) {
-      Series part = history.series(Measure.valueOf(stage.name()));
+  private static Optional<Measure> stage(SubjectHistory history, Shift shift) {
+    Map<Measure, Double> shares = new EnumMap<>(Measure.class);
+    for (Measure stage : STAGES.keySet()) {
+      Series part = history.series(stage);
       double growth = part.value(shift.week(), Series.WEEKS) - part.value(0, shift.week());
       shares.put(stage, growth / (shift.current() - shift.previous()));
     }

@@ -15,6 +15,13 @@ record Subject(String kind, String name, List<String> services, List<String> tea
   static final String SERVICE = "service";
   static final String TEAM = "team";
 
+  /** Returns whether this is a service, and the other is its team or the organisation. */
+  boolean isServiceOf(Subject owner) {
+    return kind.equals(SERVICE)
+        && (owner.kind.equals(ORGANISATION)
+            || (owner.kind.equals(TEAM) && teams.contains(owner.name)));
+  }
+
   /** Returns the name as a sentence uses it. */
   String label() {
     return kind.equals(TEAM) ? "team " + name : name;

@@ -321,7 +321,9 @@ abstract class CommentChecks extends RuleFixture {
     views.run(
         """
         INSERT INTO findings FORMAT JSONEachRow {"org": "%s", "computed_at": "%s 08:00:00",
-            "findings": [{"teams": ["web"], "text": "Since May, cart is slow."}, {"teams": ["other"], "text": "Elsewhere."}]}
+            "findings": [{"teams": ["web"], "text": "Since May, cart is slow."}, {"teams": ["other"], "text": "Elsewhere."},
+                {"teams": ["web"], "text": "An effect."}],
+            "main_positions": [1, 2, 1], "effect_lines": [["Also slower: team web"], [], []]}
         """
             .formatted(org, LocalDate.ofInstant(monday, ZoneOffset.UTC)));
 
@@ -332,9 +334,12 @@ abstract class CommentChecks extends RuleFixture {
             text ->
                 assertThat(text)
                     .contains(
-                        "• Since May, cart is slow.", "1 pull request for reviewers", "acme/shop#1")
-                    .doesNotContain("<!channel>", "ada"))
-        .anySatisfy(text -> assertThat(text).contains("team web").doesNotContain("Elsewhere"));
+                        "• Since May, cart is slow. Also slower: team web.",
+                        "1 pull request for reviewers",
+                        "acme/shop#1")
+                    .doesNotContain("<!channel>", "ada", "An effect"))
+        .anySatisfy(
+            text -> assertThat(text).contains("digest of team web").doesNotContain("Elsewhere"));
     catalog(
         "{'timezone': 'Asia/Tokyo', 'services': {'cart': {'repository': 'acme/shop', 'team': 'web'}}}");
     stopRunner();

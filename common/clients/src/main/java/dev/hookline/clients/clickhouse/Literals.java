@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Literals {
 
   /** As ClickHouse prints a DateTime64(3, 'UTC'). */
-  private static final DateTimeFormatter TIME =
+  public static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   private Literals() {}

@@ -6,8 +6,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,9 +30,6 @@ public record Sql(String text, Map<String, String> parameters) {
 
   /** The default of ClickHouse's {@code http_max_field_value_size}. */
   public static final int MAX_VALUE_LENGTH = 128 << 10;
-
-  private static final DateTimeFormatter MILLISECONDS =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   public Sql {
     parameters = Map.copyOf(parameters);
@@ -101,7 +96,7 @@ public record Sql(String text, Map<String, String> parameters) {
       return text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n");
     }
     if (value instanceof Instant time) {
-      return MILLISECONDS.format(time);
+      return Literals.TIME.format(time);
     }
     if (value instanceof Number
         || value instanceof Boolean

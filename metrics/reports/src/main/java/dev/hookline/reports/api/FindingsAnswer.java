@@ -27,7 +27,7 @@ public final class FindingsAnswer {
       FROM internal_series
       WHERE org = {org:String}
         AND ({service:String} = '' OR (subject_kind, subject) = ('service', {service:String}))
-        AND ({team:String} = '' OR {service:String} <> '' OR (subject_kind, subject) = ('team', {team:String}))
+        AND ({team:String} = '' OR team = {team:String})
       """;
 
   private FindingsAnswer() {}

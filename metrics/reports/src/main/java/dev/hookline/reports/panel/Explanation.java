@@ -10,9 +10,10 @@ import java.util.Set;
  *
  * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link, url
  * and entity_id (as in v_events). The optional column is_guess marks a change whose deployment is a
- * guess. An explanation in working time also has calendar_seconds. Its parameters are those of a
- * {@link Panel}, without period and tz. The optional parameter series selects a column or bar of
- * the panel, such as merged. It may be empty.
+ * guess. An explanation in working time also has calendar_seconds. The table shows a column
+ * X_seconds for the series X. Its parameters are those of a {@link Panel}, without period and tz.
+ * The optional parameter series selects a column or bar of the panel, such as merged. It may be
+ * empty.
  *
  * @param metric the name used in the file name, such as {@code lead-time}
  * @param title display name

@@ -51,7 +51,7 @@ public record ExplanationResult(
         total(explanation, series, total),
         String.join(", ", reasons),
         candidates,
-        table(explanation, rows, filter.zone()));
+        table(explanation, series, rows, filter.zone()));
   }
 
   /** Returns a copy with another total, and with notes on its table. */
@@ -101,9 +101,11 @@ public record ExplanationResult(
     return row.get("counted").asBoolean() && row.path("is_guess").asBoolean();
   }
 
-  private static ResultTable table(Explanation explanation, JsonNode candidates, ZoneId zone) {
+  private static ResultTable table(
+      Explanation explanation, String series, JsonNode candidates, ZoneId zone) {
     ColumnUnit unit = explanation.unit();
-    boolean isWorkingTime = unit == ColumnUnit.WORKING_SECONDS;
+    String part = unit == ColumnUnit.WORKING_SECONDS ? "calendar" : series;
+    String partColumn = part.replace('-', '_') + "_seconds";
     List<List<Cell>> rows = new ArrayList<>();
     for (JsonNode row : candidates) {
       JsonNode value = row.get("value");
@@ -120,8 +122,8 @@ public record ExplanationResult(
                   Cell.of(row.get("link"), unit),
                   Cell.of(row.get("url"), unit),
                   Cell.of(row.get("entity_id"), unit)));
-      if (isWorkingTime) {
-        cells.add(2, Cell.of(row.get("calendar_seconds"), ColumnUnit.SECONDS));
+      if (row.has(partColumn)) {
+        cells.add(2, Cell.of(row.get(partColumn), ColumnUnit.SECONDS));
       }
       rows.add(cells);
     }
@@ -139,8 +141,9 @@ public record ExplanationResult(
                 Column.text("link"),
                 Column.text("url"),
                 Column.text("entity_id")));
-    if (isWorkingTime) {
-      columns.add(2, new Column("calendar_seconds", "calendar time", ColumnUnit.SECONDS));
+    if (candidates.path(0).has(partColumn)) {
+      String label = part.equals("first-review") ? "wait for the first review" : part + " time";
+      columns.add(2, new Column(partColumn, label, ColumnUnit.SECONDS));
     }
     return new ResultTable(columns, rows);
   }

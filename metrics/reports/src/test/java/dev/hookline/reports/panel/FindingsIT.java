@@ -69,7 +69,11 @@ class FindingsIT {
       assertThat(findings.get(0))
           .matches("payments \\| shift \\| lead-time \\| 2026-10-(04|05|11|12|18|19) .* pickup .*")
           .contains("its main reviewer stopped reviewing, and one person now gives");
-      assertThat(findings.get(1)).startsWith("warehouse | stall");
+      assertThat(mainFindings(""))
+          .satisfiesExactly(
+              first -> assertThat(first).matches("payments shift .*Also slower: team finance.*"),
+              second -> assertThat(second).startsWith("warehouse stall"));
+      assertThat(mainFindings("finance")).singleElement().asString().startsWith("payments shift");
       assertThat(findings)
           .filteredOn(finding -> finding.contains("| shift |"))
           .allMatch(
@@ -80,6 +84,16 @@ class FindingsIT {
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
         .extracting(WordList::id)
         .doesNotContain("robots", "repositories", "pushes", "owners");
+  }
+
+  /** Returns the rows of the page's card for a team of the demo. */
+  private static List<String> mainFindings(String team) {
+    Sql panel =
+        PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY)
+            .bind(
+                "SELECT concatWithSeparator(' ', subject, kind, toString(effects)) FROM (%s\n)"
+                    .formatted(Panels.all().get("findings").sql()));
+    return client.strings(panel.bind("team", team));
   }
 
   @Test

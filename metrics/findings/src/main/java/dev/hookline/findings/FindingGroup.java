@@ -1,0 +1,90 @@
+package dev.hookline.findings;
+
+import dev.hookline.findings.ShiftFindings.Tested;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The findings that have one cause. docs/read/findings.md has the rules. */
+record FindingGroup(Finding main, List<Finding> effects) {
+
+  private static final int MAX_DAYS_TO_PART = 21;
+  private static final int MAX_DAYS_TO_SERVICE = 28;
+
+  /** Returns the groups, the most important first. Each finding is in exactly one group. */
+  static List<FindingGroup> of(List<Finding> findings) {
+    Map<Finding, List<Finding>> effects = new HashMap<>();
+    for (Finding finding : findings) {
+      effects.computeIfAbsent(mainOf(finding, findings), main -> new ArrayList<>()).add(finding);
+    }
+    effects.forEach((main, members) -> members.remove(main));
+    return findings.stream()
+        .filter(effects::containsKey)
+        .sorted(Finding.BY_IMPORTANCE)
+        .map(main -> new FindingGroup(main, effects.get(main)))
+        .toList();
+  }
+
+  /** Each step leads to a service, or within a subject to its lead time or stall. So it ends. */
+  private static Finding mainOf(Finding finding, List<Finding> all) {
+    Optional<Finding> whole = all.stream().filter(other -> includes(other, finding)).findFirst();
+    Optional<Finding> part = all.stream().filter(other -> includes(finding, other)).findFirst();
+    return causeInService(finding, all)
+        .or(() -> whole)
+        .or(() -> part.flatMap(shift -> causeInService(shift, all)))
+        .map(cause -> mainOf(cause, all))
+        .orElse(finding);
+  }
+
+  /** Returns the service's shift or stall that explains a team's or the organisation's shift. */
+  private static Optional<Finding> causeInService(Finding shift, List<Finding> all) {
+    return all.stream()
+        .filter(cause -> cause.subject().isServiceOf(shift.subject()))
+        .filter(cause -> cause.metric().equals(shift.metric()))
+        .filter(cause -> cause.isWorse() == shift.isWorse())
+        .filter(cause -> daysBetween(cause, shift) <= MAX_DAYS_TO_SERVICE)
+        .min(Comparator.comparing(cause -> daysBetween(cause, shift)));
+  }
+
+  /** A stall includes a fall of the deployments, and a lead time includes its part. */
+  private static boolean includes(Finding whole, Finding part) {
+    if (!whole.subject().equals(part.subject()) || whole.isWorse() != part.isWorse()) {
+      return false;
+    }
+    if (whole.kind().equals("stall")) {
+      return part.kind().equals("shift") && part.metric().equals(whole.metric());
+    }
+    return whole.sentences().stage().equals("pickup")
+        && part.metric().equals(Tested.FIRST_REVIEW.metric)
+        && daysBetween(whole, part) <= MAX_DAYS_TO_PART;
+  }
+
+  /** Rounds down, because a week has an hour more when the clocks go back. */
+  private static long daysBetween(Finding first, Finding second) {
+    return Duration.between(first.since(), second.since()).abs().toDays();
+  }
+
+  /** Returns the lines beneath the main finding. Its own part has none: its detail names that. */
+  List<String> effectLines() {
+    return effects.stream()
+        .filter(effect -> main.kind().equals("stall") || !includes(main, effect))
+        .map(FindingGroup::line)
+        .distinct()
+        .toList();
+  }
+
+  private static String line(Finding effect) {
+    String change =
+        switch (effect.values().unit()) {
+          case SHARE -> effect.isWorse() ? "more failures" : "fewer failures";
+          case COUNT -> effect.isWorse() ? "fewer deployments" : "more deployments";
+          default -> effect.isWorse() ? "slower" : "faster";
+        };
+    boolean isAll = effect.subject().kind().equals(Subject.ORGANISATION);
+    return "Also " + change + ": " + (isAll ? "the whole organisation" : effect.subject().label());
+  }
+}
