@@ -4,6 +4,7 @@
 --   SELECT title, next_actor, waiting_working_seconds FROM v_review_queue(at = now()) WHERE org = 'acme'
 --
 -- It adds waiting_seconds, waiting_working_seconds and is_working_day to the columns of v_pull_requests.
+-- It also adds is_inactive: whether the pull request has had no update, review or comment for 30 days.
 -- The working time follows WorkingHours.secondsBetween, but reads only the local clock at both ends. If the clocks
 -- change within working hours, an open wait is off by that hour. The wait is exact once it has ended.
 CREATE VIEW ${database}.v_review_queue AS
@@ -24,6 +25,7 @@ SELECT
     *,
     greatest(0, dateDiff('second', wait_start, {at:DateTime})) AS waiting_seconds,
     least(waiting_seconds, greatest(0, worked[2] - worked[1])) AS waiting_working_seconds,
-    toBool(bitTest(work_days, weekdays[2])) AS is_working_day
+    toBool(bitTest(work_days, weekdays[2])) AS is_working_day,
+    toBool(ifNull(last_activity_at, wait_start) < toDateTime({at:DateTime}) - 30 * 86400) AS is_inactive
 FROM ${database}.v_pull_requests
 WHERE next_actor IS NOT NULL AND author_kind <> 'bot';

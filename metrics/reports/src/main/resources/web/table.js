@@ -133,6 +133,6 @@ export function linkedText(columns, row, i) {
 /** Creates a paragraph for each note, such as a note about missing data. */
 export function noteViews({ notes }) {
   return notes.map((note) =>
-    element("p", { class: note.startsWith("Listed:") ? "listed" : "note" }, note),
+    element("p", { class: /^(Not l|L)isted:/.test(note) ? "listed" : "note" }, note),
   );
 }

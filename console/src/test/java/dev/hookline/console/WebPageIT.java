@@ -79,6 +79,8 @@ class WebPageIT {
                 HOSTILE_PULL_REQUEST
                     .replace("11,\"number\":1", "12,\"number\":2")
                     .replace("2020-", "2021-"))
+            // Without activity, the review queue would only count them.
+            .flatMap(body -> Stream.of(body, editedAt(monday, body)))
             .map(
                 body ->
                     new Webhook(
@@ -110,6 +112,12 @@ class WebPageIT {
 
   private static void run(String sql) {
     database.writer().text(sql, "TSV");
+  }
+
+  private static String editedAt(Instant time, String pullRequest) {
+    return pullRequest
+        .replace("\"opened\"", "\"edited\"")
+        .replaceFirst("(?<=\"updated_at\":\")[^\"]+", time.toString());
   }
 
   private static Webhook withHostileTitle(Webhook hook) {

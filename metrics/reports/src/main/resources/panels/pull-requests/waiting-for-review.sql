@@ -1,7 +1,7 @@
 -- title: Review queue
 -- order: 205
 -- chart: table
--- about: Pull requests without approval, and who must act next. The list shows what is open and ready now, regardless of the selected period, the longest wait first. A review that does not approve passes the turn to the author. A push, a new request or an answer to a comment passes it back. An import does not know the requested reviewers.
+-- about: Pull requests without approval, and who must act next. The list shows what is open and ready now, regardless of the selected period, the longest wait first. Pull requests without an update, a review or a comment for 30 days are only counted. A review that does not approve passes the turn to the author. A push, a new request or an answer to a comment passes it back. An import does not know the requested reviewers.
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
     concat('change:', change_key) AS link,
@@ -14,11 +14,12 @@ SELECT
         AS reviewer_logins,
     additions + deletions AS changed_lines,
     url,
-    count() OVER () AS all_rows
+    count() OVER (PARTITION BY is_inactive) AS all_rows,
+    if(is_inactive, 'without activity for 30 days', '') AS why_not_listed
 FROM v_review_queue(at = now())
 WHERE org = {org:String}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))
     AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
-ORDER BY waiting_working_seconds DESC, waiting_since, pull_request
-LIMIT 50
+ORDER BY is_inactive, waiting_working_seconds DESC, waiting_since, pull_request
+LIMIT 50 BY is_inactive

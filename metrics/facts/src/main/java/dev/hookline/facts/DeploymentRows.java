@@ -198,6 +198,7 @@ final class DeploymentRows {
     return new DeploymentFact.Stability(
         outcome.failure() != null,
         outcome.failure(),
+        outcome.rolledBackAt(),
         recoveredAt,
         recoverySeconds,
         outcome.incidents(),

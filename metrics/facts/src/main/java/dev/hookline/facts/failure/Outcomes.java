@@ -66,6 +66,7 @@ public final class Outcomes {
         failure == null ? NEVER : recoveredAt(rollout, IncidentCandidate::resolvedAt);
     return new Outcome(
         failure,
+        rollout.rolledBackAt().equals(NEVER) ? null : rollout.rolledBackAt(),
         recoveredAt.equals(NEVER) ? null : Timeline.max(recoveredAt, rollout.at()),
         blame.incidentsOf(rollout).size(),
         rollout.isRollback() || rework.contains(rollout));

@@ -1,5 +1,7 @@
 package dev.hookline.facts.review;
 
+import dev.hookline.facts.graph.Timeline;
+import java.util.stream.Stream;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.people.People;
 import dev.hookline.model.Participants;
@@ -24,17 +26,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextActor author or reviewers; null for any other pull request
  * @param waitingSince when that turn began
+ * @param lastActivityAt the last update, review or comment
  * @param requestedReviewerLogins who is asked for a review, and has not given it since
  * @param knowsRequests false if no event lists the requested reviewers and teams
  */
 public record ReviewTurn(
     @Nullable String nextActor,
     @Nullable Instant waitingSince,
+    @Nullable Instant lastActivityAt,
     List<String> requestedReviewerLogins,
     List<String> requestedTeams,
     boolean knowsRequests) {
 
-  private static final ReviewTurn NONE = new ReviewTurn(null, null, List.of(), List.of(), false);
+  private static final ReviewTurn NONE = new ReviewTurn(null, null, null, List.of(), List.of(), false);
   private static final String AUTHOR = "author";
   private static final String REVIEWERS = "reviewers";
 
@@ -77,6 +81,10 @@ public record ReviewTurn(
     return new ReviewTurn(
         actor,
         since,
+        Stream.concat(
+                request.states().stream().map(PullRequestChange::at),
+                reviews.stream().map(Review::submittedAt))
+            .reduce(since, Timeline::max),
         stillRequested(request, reviews, people),
         participants.requestedTeams(),
         participants.knowsRequests());

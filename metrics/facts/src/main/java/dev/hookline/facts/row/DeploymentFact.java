@@ -86,6 +86,7 @@ public record DeploymentFact(
    * @param failed whether it succeeded and then needed intervention
    * @param failure why it failed: incident, rolled back, reverted, failure status, hotfix or
    *     correction; null if it did not
+   * @param rolledBackAt when a rollback replaced it, whatever the reason of its failure is
    * @param recoveredAt when a failed deployment was fixed: by a rollback, a revert, a hotfix, the
    *     resolution of its incidents, or else the next success
    * @param recoverySeconds from its success to its recovery
@@ -96,6 +97,7 @@ public record DeploymentFact(
   public record Stability(
       boolean failed,
       @Nullable String failure,
+      @Nullable Instant rolledBackAt,
       @Nullable Instant recoveredAt,
       @Nullable Long recoverySeconds,
       long incidents,

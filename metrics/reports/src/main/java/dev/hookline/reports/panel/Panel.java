@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  *       does so for the first column. {@code url} is the row's address at its provider. {@code
  *       explain:METRIC:SERIES} links to the rows behind a number.
  *   <li>A list with a LIMIT has its full length in {@code all_rows}.
+ *   <li>Rows with a {@code why_not_listed} come last, and become one note with their all_rows.
  *   <li>{@link Headlines} describes the columns of a value panel.
  * </ul>
  *

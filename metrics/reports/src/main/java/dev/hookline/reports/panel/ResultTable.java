@@ -27,6 +27,7 @@ public record ResultTable(
     List<Warnings.Warning> warnings) {
 
   private static final String ALL_ROWS = "all_rows";
+  private static final String WHY_NOT_LISTED = "why_not_listed";
 
   /** Creates a table without a running period and without warnings. */
   public ResultTable(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
@@ -76,7 +77,7 @@ public record ResultTable(
     for (JsonNode column : result.path("meta")) {
       String name = column.path("name").asText();
       types.put(name, column.path("type").asText());
-      if (people.shows(name) && !name.equals(ALL_ROWS)) {
+      if (people.shows(name) && !name.equals(ALL_ROWS) && !name.equals(WHY_NOT_LISTED)) {
         boolean isNumber = types.get(name).matches("(Nullable\\()?(U?Int|Float|Decimal).*");
         columns.add(
             new Column(
@@ -86,7 +87,13 @@ public record ResultTable(
       }
     }
     List<List<Cell>> rows = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
     for (JsonNode row : result.path("data")) {
+      String reason = row.path(WHY_NOT_LISTED).asText();
+      if (!reason.isEmpty()) {
+        notes.add("Not listed: %s %s.".formatted(row.get(ALL_ROWS), reason));
+        break;
+      }
       rows.add(
           columns.stream()
               .map(
@@ -96,12 +103,10 @@ public record ResultTable(
               .toList());
     }
     long allRows = result.at("/data/0").path(ALL_ROWS).asLong();
-    return allRows > rows.size()
-        ? new ResultTable(
-            columns,
-            rows,
-            List.of("Listed: " + rows.size() + " of " + Cell.count(allRows, "row") + "."))
-        : new ResultTable(columns, rows);
+    if (!rows.isEmpty() && allRows > rows.size()) {
+      notes.add(0, "Listed: " + rows.size() + " of " + Cell.count(allRows, "row") + ".");
+    }
+    return new ResultTable(columns, rows, notes);
   }
 
   /** Derives the display name of a column. */

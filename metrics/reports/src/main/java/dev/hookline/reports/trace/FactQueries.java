@@ -39,7 +39,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       scope, deployment_key, source, repo_name, deployment_id, service, environment, state, method,
       created_at, succeeded_at, ifNull(succeeded_at, created_at) AS live_at, is_production, sha,
       failed, failure, last_failed_at, recovered_at, incidents, is_rollback, is_rework, counted,
-      why_not, url, entity_id, rollout_id, correction, is_sha_guessed""";
+      rolled_back_at, why_not, url, entity_id, rollout_id, correction, is_sha_guessed""";
   private static final String INCIDENT_COLUMNS =
       """
       incident_key, source, incident_id, issue_key, leftUTF8(title, 400) AS title, services, service,

@@ -12,7 +12,9 @@ final class FailureSteps {
   /** Completes the sentence "It ...". */
   static String phrase(ResultRow deployment) {
     return switch (deployment.text("failure")) {
-      case "incident" -> deployment.number("incidents") == 1 ? "had an incident" : "had incidents";
+      case "incident" ->
+          (deployment.number("incidents") == 1 ? "had an incident" : "had incidents")
+              + (deployment.has("rolled_back_at") ? " and was rolled back" : "");
       case "rolled back" -> "was rolled back";
       case "reverted" -> "had a change reverted";
       case "hotfix" -> "needed a hotfix";
@@ -45,6 +47,7 @@ final class FailureSteps {
     if (reported != null && reported.isAfter(live)) {
       timeline.addStep(reported, "bad", new Label("Failure reported", service));
     }
+    timeline.addStep(deployment.timeOrNull("rolled_back_at"), "good", new Label("Rolled back", service));
     timeline.addStep(
         recovered,
         "good",

@@ -182,6 +182,7 @@ final class GoldenHistory {
         .replace("{series:String}", "''")
         .replace("{period:String}", "'week'")
         .replace("{tz:String}", "'UTC'")
+        .replace("at = now()", "at = '2026-03-31 00:00:00'")
         .replace("{before:DateTime64(3, 'UTC')}", "toDateTime64('2026-02-01', 3, 'UTC')")
         .replace("{from:DateTime64(3, 'UTC')}", "toDateTime64('2026-03-01', 3, 'UTC')")
         .replace("{to:DateTime64(3, 'UTC')}", "toDateTime64('2026-04-01', 3, 'UTC')");

@@ -25,6 +25,7 @@ final class OwnershipHistories {
     histories.add("an approval ends the wait", OwnershipHistories::approvals);
     histories.add("a review ends its request", OwnershipHistories::requests);
     histories.add("GitLab lists the reviewers", OwnershipHistories::gitLabRequests);
+    histories.add("a push or a comment is activity, also within a turn", OwnershipHistories::activity);
     histories.add("review load shows the spread", OwnershipHistories::reviewLoad);
   }
 
@@ -105,6 +106,19 @@ final class OwnershipHistories {
         "4 reviewers 2 12:00",
         "5 reviewers 2 13:00",
         "6 reviewers 2 14:00");
+  }
+
+  private static void activity(GoldenHistory h) {
+    h.open("2 09:00", "dead");
+    h.open("2 09:00", "pushed");
+    h.shop.push(h.ada, at("20 11:00"), "pushed", h.shop.commit(h.ada, at("20 11:00"), "README"));
+    h.open("2 09:00", "reminded").comment(h.ada, at("21 10:00"));
+    h.expect(
+        "SELECT number, waiting_since, last_activity_at, is_inactive"
+            + " FROM v_review_queue(at = '2026-04-02 00:00:00') WHERE org = '%s' ORDER BY number".formatted(h.org()),
+        "1 2 09:00 2 09:00 true",
+        "2 2 09:00 20 11:00 false",
+        "3 2 09:00 21 10:00 false");
   }
 
   private static void approvals(GoldenHistory h) {

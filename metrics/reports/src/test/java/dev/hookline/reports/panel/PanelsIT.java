@@ -97,6 +97,15 @@ class PanelsIT {
       FROM (SELECT number, number % 300 AS j, intDiv(number, 300) AS run FROM numbers(600))
       """;
 
+  /** All have waited for years. 55 are active in s1, and 60 are not in s2. */
+  private static final String QUEUE =
+      """
+      INSERT INTO fact_pull_requests (org, row_id, number, services, next_actor, waiting_since, last_activity_at)
+      SELECT 'large', number, number, [if(number < 55, 's1', 's2')], 'reviewers', '2020-01-01',
+          now() - if(number < 55, 29, 31) * 86400
+      FROM numbers(115)
+      """;
+
   private static ClickHouseClient client;
   private static PanelReader reader;
 
@@ -109,7 +118,7 @@ class PanelsIT {
         .applyCatalog("acme", SimulatedDatabase.CATALOG)
         .reportDeployment("calm", END.minusSeconds(3_600))
         .computeFacts();
-    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, FINDINGS)
+    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, QUEUE, FINDINGS)
         .forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
@@ -354,6 +363,17 @@ class PanelsIT {
         .containsExactly(
             List.of("Human, no AI named", "18", human),
             List.of("AI-assisted (lower bound)", "10", assisted));
+  }
+
+  @Test
+  void inactivePullRequestsAreOneLineBelowTheReviewQueue() {
+    String inactive = "Not listed: 60 without activity for 30 days.";
+    assertThat(table("waiting-for-review", filter("large")).notes())
+        .containsExactly("Listed: 50 of 55 rows.", inactive);
+
+    ResultTable onlyInactive = table("waiting-for-review", filter("large", "service", "s2"));
+    assertThat(onlyInactive.rows()).isEmpty();
+    assertThat(onlyInactive.notes()).containsExactly(inactive);
   }
 
   @Test

@@ -1,5 +1,11 @@
 package dev.hookline.reports.trace;
 
+import dev.hookline.reports.panel.Panels;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.simulator.organisation.Webhook;
+import com.fasterxml.jackson.databind.JsonNode;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.Numbers;
@@ -46,13 +52,44 @@ class TraceReaderIT {
   static void insertAndRead() {
     now = Instant.now();
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    TraceHistory.addTo(new SimulatedDatabase(database.writer())).computeFacts();
+    TraceHistory.addTo(new SimulatedDatabase(database.writer())).add("undone", rollback()).computeFacts();
     analyst = database.analyst();
     reader = reader(TraceHistory.ORG, PeopleVisibility.VISIBLE);
     pages =
         IntStream.rangeClosed(1, 6)
             .mapToObj(number -> reader.change(key(number)).orElseThrow())
             .toList();
+  }
+
+  /** The commit b has an incident, which is resolved only after the return to the commit a. */
+  private static Stream<Webhook> rollback() {
+    String fields = "'repository': 'acme/shop', 'commit': '%s', 'at': '2026-03-02T%s:00Z'";
+    return Stream.of(
+        report("deployment", "1", fields.formatted("a".repeat(40), "09:00")),
+        report("deployment", "2", fields.formatted("b".repeat(40), "10:00")),
+        report("incident", "3", "'opened_at': '2026-03-02T10:30:00Z', 'resolved_at': '2026-03-02T12:00:00Z'"),
+        report("deployment", "4", fields.formatted("a".repeat(40), "11:00")));
+  }
+
+  private static Webhook report(String type, String id, String fields) {
+    String body = "{'id': '%s', 'service': 'web', %s}".formatted(id, fields).replace('\'', '"');
+    return new Webhook("api", type, id, Instant.parse("2026-03-03T00:00:00Z"), body.getBytes(UTF_8));
+  }
+
+  @Test
+  void anIncidentDoesNotHideTheRollbackAfterIt() {
+    PanelFilter filter = PanelFilter.of("undone", Instant.parse("2026-03-01T00:00:00Z"), Instant.parse("2026-04-01T00:00:00Z"));
+    JsonNode row =
+        new PanelReader(analyst, PeopleVisibility.HIDDEN)
+            .panel(Panels.all().get("failed-deployments"), filter)
+            .toJson()
+            .at("/rows/0");
+    String key = row.get("link").asText().substring("deployment:".length());
+    TracePage page = reader("undone", PeopleVisibility.HIDDEN).deployment(key).orElseThrow();
+
+    assertThat(row.get("followed_by").asText()).isEqualTo("incident and rollback");
+    assertThat(page.answer()).contains("had an incident and was rolled back, and recovered after 1 h");
+    assertThat(steps(page)).containsSubsequence("Incident opened", "Rolled back", "Incident resolved");
   }
 
   @Test
