@@ -75,13 +75,17 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
       element("span", { class: "number" }, amount),
     );
   }
-  const keys = parts.map((i, n) =>
-    element("span", { style: `--key: var(--series-${n % 4})` }, capitalized(columns[i].label)),
-  );
+  const keyView = (i) =>
+    element(
+      "span",
+      { style: `--key: var(--series-${parts.indexOf(i) % 4})` },
+      capitalized(columns[i].label),
+    );
+  const keys = parts.filter((i) => rows.some((row) => row[i].value > 0)).map(keyView);
   return element(
     "div",
     { class: "bars" },
-    element("p", { class: "keys" }, keys),
+    keys.length > 0 && element("p", { class: "keys" }, keys),
     folded(element("ol", { "aria-label": panel.title }, rows.map(rowView))),
   );
 }

@@ -22,7 +22,6 @@ import dev.hookline.reports.trace.TraceReader;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.NotFoundResponse;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -107,10 +106,7 @@ final class PanelApi {
   }
 
   Assumptions assumptions(Map<String, String> parameters) {
-    // Setup has no chart, so the number of weeks must not limit its period.
-    Map<String, String> yearly = new HashMap<>(parameters);
-    yearly.put("period", "year");
-    PanelFilter filter = PanelFilter.parse(yearly, names, Instant.now());
+    PanelFilter filter = PanelFilter.parse(parameters, names, Instant.now());
     return Assumptions.read(names.clickhouse(), filter, people);
   }
 

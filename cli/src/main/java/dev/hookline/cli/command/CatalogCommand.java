@@ -149,7 +149,7 @@ public final class CatalogCommand {
       String name = defaultsToConfigured ? known.iterator().next() : org;
       filter =
           PanelFilter.parse(
-              Map.of("org", name, "from", from, "period", "year"), names, Instant.now());
+              Map.of("org", name, "from", from), names, Instant.now());
       KnownNames.validate("org", filter.org(), known);
     } catch (ParameterException e) {
       throw HooklineException.error("--" + e.getMessage(), e);

@@ -70,7 +70,7 @@ public final class ExplainCommand extends InstallationCommand {
     Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      PanelFilter panelFilter = filter.load(installation, "week", explanation.parameters());
+      PanelFilter panelFilter = filter.load(installation, "", explanation.parameters());
       ExplanationResult result =
           new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE)
               .explain(explanation, panelFilter, series, limit);

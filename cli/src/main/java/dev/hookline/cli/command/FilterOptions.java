@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** The filter options of {@code panel}, {@code explain} and {@code report}. */
 final class FilterOptions {
 
-  static final String PERIOD_HELP = "day, week, month, quarter or year. Default: ${DEFAULT-VALUE}.";
+  static final String PERIOD_HELP = "day, week, month, quarter or year. Default: by the length of the range.";
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
   private String org = "";
@@ -56,7 +56,7 @@ final class FilterOptions {
   /**
    * Validates the options. Names must occur in the stored events.
    *
-   * @param period such as week
+   * @param period such as week; empty for the default
    * @param parameters the query's parameters; a filter needs its parameter: repo_id, team or
    *     service
    * @throws HooklineException if an option is invalid

@@ -42,7 +42,7 @@ public final class PanelCommand extends InstallationCommand {
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The panel, such as dora.")
   private @Nullable String name;
 
-  @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
+  @Option(names = "--period", defaultValue = "", description = FilterOptions.PERIOD_HELP)
   private String period;
 
   @Option(names = "--json", description = "Print the result as JSON.")

@@ -23,7 +23,7 @@ public final class ReportCommand extends InstallationCommand {
 
   @Mixin private FilterOptions filter;
 
-  @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
+  @Option(names = "--period", defaultValue = "", description = FilterOptions.PERIOD_HELP)
   private String period;
 
   @Option(

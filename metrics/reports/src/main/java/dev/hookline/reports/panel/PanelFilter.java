@@ -1,5 +1,6 @@
 package dev.hookline.reports.panel;
 
+import java.util.Optional;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Durations;
 import java.time.DateTimeException;
@@ -50,15 +51,15 @@ public record PanelFilter(
       ZoneId.getAvailableZoneIds().stream().filter(zone -> !zone.startsWith("SystemV/")).toList();
   private static final int MAX_PERIODS = 1_500;
 
-  /** Returns a filter for a whole organisation, by week and in UTC. */
+  /** Returns a filter for a whole organisation in UTC. */
   public static PanelFilter of(String org, Instant from, Instant to) {
-    return new PanelFilter(org, "", 0, "", "", from, to, PeriodUnit.WEEK, ZoneId.of("UTC"));
+    return new PanelFilter(org, "", 0, "", "", from, to, PeriodUnit.suiting(from, to), ZoneId.of("UTC"));
   }
 
   /**
    * Parses a filter from user input.
    *
-   * @param input org, repo, team, service, from, to, period and tz, each optional. The key at
+   * @param input org, repo, team, service, from, to, period and tz, each optional. The default period suits the length of the range. The key at
    *     narrows the range to the period that contains that day
    * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
    *     data
@@ -66,7 +67,7 @@ public record PanelFilter(
   public static PanelFilter parse(Map<String, String> input, KnownNames names, Instant now) {
     Map<String, String> values = new HashMap<>(input);
     values.values().removeIf(String::isEmpty);
-    PeriodUnit period = PeriodUnit.parse(values.getOrDefault("period", "week"));
+    Optional<PeriodUnit> chosen = Optional.ofNullable(values.get("period")).map(PeriodUnit::parse);
     ZoneId zone = ZoneId.of(KnownNames.validate("tz", values.getOrDefault("tz", "UTC"), ZONES));
     Instant to = values.containsKey("to") ? parseTime("to", values, now, zone) : now;
     // By default, the first week of a chart is a whole week.
@@ -77,6 +78,7 @@ public record PanelFilter(
     if (!from.isBefore(to)) {
       throw new ParameterException("from must be before the end, " + to + "; got " + from);
     }
+    PeriodUnit period = chosen.orElse(PeriodUnit.suiting(from, to));
     if (from.atZone(zone).plus(period.length.multipliedBy(MAX_PERIODS)).toInstant().isBefore(to)) {
       throw new ParameterException(
           "period '%s' gives more than %d rows; choose a longer period or a shorter time range"

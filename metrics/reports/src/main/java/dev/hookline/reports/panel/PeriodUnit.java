@@ -1,5 +1,6 @@
 package dev.hookline.reports.panel;
 
+import java.time.Duration;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,6 +28,15 @@ public enum PeriodUnit {
   public static PeriodUnit parse(String name) {
     List<String> names = Stream.of(values()).map(PeriodUnit::toString).toList();
     return valueOf(KnownNames.validate("period", name, names).toUpperCase(Locale.ROOT));
+  }
+
+  /** Returns the unit that gives the chart of a range enough points, but not too many. */
+  public static PeriodUnit suiting(Instant from, Instant to) {
+    long days = Duration.between(from, to).toDays();
+    if (days <= 200) {
+      return days <= 21 ? DAY : WEEK;
+    }
+    return days <= 5 * 365 ? MONTH : YEAR;
   }
 
   /** Returns the next longer unit. There is no unit above a year. */

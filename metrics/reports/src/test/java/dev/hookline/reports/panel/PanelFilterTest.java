@@ -16,7 +16,7 @@ class PanelFilterTest {
   @ParameterizedTest
   @CsvSource({
     "period=week, 2026-02-16T00:00:00Z, 2026-05-20T12:00:00Z",
-    "from=7d at=2026-05-11, 2026-05-13T12:00:00Z, 2026-05-18T00:00:00Z",
+    "from=7d period=week at=2026-05-11, 2026-05-13T12:00:00Z, 2026-05-18T00:00:00Z",
     "period=quarter at=2026-04-01, 2026-04-01T00:00:00Z, 2026-05-20T12:00:00Z",
     "period=month at=2026-03-01 tz=Asia/Kolkata, 2026-02-28T18:30:00Z, 2026-03-31T18:30:00Z",
     "period=day at=2026-03-29 tz=Europe/Berlin, 2026-03-28T23:00:00Z, 2026-03-29T22:00:00Z"
@@ -55,6 +55,20 @@ class PanelFilterTest {
   void calendarMonthsAreComparedWithCalendarMonthsAndOtherRangesWithTheSameLength(
       String given, Instant previousFrom) {
     assertThat(parse(given).previousFrom()).isEqualTo(previousFrom);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "from=14d, DAY",
+    "from=30d, WEEK",
+    "tz=UTC, WEEK",
+    "from=365d, MONTH",
+    "from=2000-01-01 to=2099-01-01, YEAR",
+    "from=14d period=week, WEEK",
+    "from=365d at=2026-03-01, MONTH"
+  })
+  void theDefaultPeriodSuitsTheLengthOfTheRange(String given, PeriodUnit period) {
+    assertThat(parse(given).period()).isEqualTo(period);
   }
 
   private static PanelFilter parse(String given) {
