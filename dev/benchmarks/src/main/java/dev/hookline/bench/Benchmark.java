@@ -84,6 +84,7 @@ public abstract class Benchmark implements Callable<Integer> {
     CliContext context =
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
             .with(StackSettings.SYNC, Boolean.toString(sync))
+            .with(StackSettings.OPEN_CONSOLE, "true")
             .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
     return Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false))
         .requireJob();

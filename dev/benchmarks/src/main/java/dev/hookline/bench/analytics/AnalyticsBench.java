@@ -27,11 +27,11 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the facts and the panels in a whole stack, on the history of a large organisation. */
+/** Measures the facts and the pages in a whole stack, on the history of a large organisation. */
 @Command(
     name = "analytics",
     description = {
-      "Measure how fresh the facts are, what they cost, and the panels.",
+      "Measure how fresh the facts are, what they cost, and the pages.",
       "It loads two years of 480 people and 200 repositories, and later a monorepo",
       "and a second organisation."
     })
@@ -110,8 +110,9 @@ public final class AnalyticsBench extends Benchmark {
       probe.measure(1); // warms up the gateway and the job
       reportDelays("a deployment", probe.measure(DEPLOYMENTS), 3);
       // After the deployments, so that the facts have new parts, as they have on a working day.
-      progress("reading the panels, the search and the pages");
+      progress("reading the pages and the search");
       measureFindings(stack.clickHouse().pid());
+      new PageTimes(installation.console().orElseThrow(), report).measure();
       new ReadTimes(analyst, report).measure();
       measureIdle(stack.clickHouse().pid());
       measureMonorepo(probe, GcLog.start(worker.pid(), directory.log("worker-gc")));

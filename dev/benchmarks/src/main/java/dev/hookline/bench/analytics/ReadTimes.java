@@ -10,15 +10,12 @@ import dev.hookline.bench.Report;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -26,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Measures what the web page reads: each panel, the search, and the pages of single objects. */
+/** Measures the search, the latest events, and the pages of single objects. */
 record ReadTimes(ClickHouseClient analyst, Report report) {
   private static final int RUNS = 5;
   private static final int LOOKUP_GOAL_MILLIS = 150;
@@ -38,6 +35,8 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       SELECT issue_keys, repo_name, number, sha, title FROM v_changes
       WHERE is_live AND number > 0 AND notEmpty(issue_keys) AND sha <> ''
       ORDER BY merged_at DESC, change_key LIMIT 1""";
+
+  private static final Sql BASELINE = Sql.of("SELECT avg(lead_seconds) FROM v_changes");
 
   private static final String DELIVERY_ID =
       "SELECT argMin(delivery_id, received_at) FROM internal_events_unmerged WHERE source = 'github'";
@@ -53,8 +52,7 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       "SELECT incident_key FROM v_incidents ORDER BY (counted, opened_at) DESC LIMIT 1";
 
   void measure() {
-    measurePanels("three months", Duration.ofDays(13 * 7), 100);
-    measurePanels("two years", SPAN, 200);
+    report.add("baseline: one scan of v_changes, median ms", medianMillis(() -> analyst.query(BASELINE)));
     measureSearches();
     measureSearch("a delivery", analyst.strings(Sql.of(DELIVERY_ID)).get(0), EVENTS_GOAL_MILLIS);
     PanelFilter all = PanelFilter.of(ORG, END.minus(SPAN), END);
@@ -64,16 +62,6 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
     measurePage("change", CHANGE_KEY, pages::change);
     measurePage("deployment", DEPLOYMENT_KEY, pages::deployment);
     measurePage("incident", INCIDENT_KEY, pages::incident);
-  }
-
-  /** Reads each panel by week, over the end of the history. */
-  private void measurePanels(String spanName, Duration span, int goalMillis) {
-    PanelFilter filter = PanelFilter.of(ORG, END.minus(span), END);
-    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
-    for (Panel panel : Panels.all().values()) {
-      String name = "panel " + panel.name() + ", " + spanName;
-      measureRead(name, goalMillis, () -> reader.panel(panel, filter));
-    }
   }
 
   /** Searches for a deployed pull request in each way, and for a letter that most titles have. */
@@ -122,12 +110,17 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
   }
 
   private void measureRead(String name, int goalMillis, Runnable query) {
+    report.atMost(name + ", median ms", medianMillis(query), goalMillis);
+  }
+
+  /** Runs a query several times. */
+  static double medianMillis(Runnable query) {
     List<Double> seconds = new ArrayList<>();
     while (seconds.size() < RUNS) {
       long start = System.nanoTime();
       query.run();
       seconds.add(Benchmark.secondsSince(start));
     }
-    report.atMost(name + ", median ms", Benchmark.percentile(seconds, 50) * 1e3, goalMillis);
+    return Benchmark.percentile(seconds, 50) * 1e3;
   }
 }
