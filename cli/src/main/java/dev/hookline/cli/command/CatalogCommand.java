@@ -147,9 +147,7 @@ public final class CatalogCommand {
     PanelFilter filter;
     try {
       String name = defaultsToConfigured ? known.iterator().next() : org;
-      filter =
-          PanelFilter.parse(
-              Map.of("org", name, "from", from), names, Instant.now());
+      filter = PanelFilter.parse(Map.of("org", name, "from", from), names, Instant.now());
       KnownNames.validate("org", filter.org(), known);
     } catch (ParameterException e) {
       throw HooklineException.error("--" + e.getMessage(), e);

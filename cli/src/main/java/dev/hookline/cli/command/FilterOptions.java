@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 /** The filter options of {@code panel}, {@code explain} and {@code report}. */
 final class FilterOptions {
 
-  static final String PERIOD_HELP = "day, week, month, quarter or year. Default: by the length of the range.";
+  static final String PERIOD_HELP =
+      "day, week, month, quarter or year. Default: by the length of the range.";
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
   private String org = "";

@@ -43,20 +43,26 @@ record PageTimes(URI console, Report report) {
     Map<String, Double> lastMillis = new ConcurrentHashMap<>();
     try {
       double millis =
-          ReadTimes.medianMillis(() -> batches.forEach(batch -> sendAll(batch, connections, lastMillis)));
+          ReadTimes.medianMillis(
+              () -> batches.forEach(batch -> sendAll(batch, connections, lastMillis)));
       Map.Entry<String, Double> slowest =
           Collections.max(lastMillis.entrySet(), Map.Entry.comparingByValue());
-      report.atMost("page " + name + ", median ms", slowest.getValue().isInfinite() ? slowest.getValue() : millis, GOAL_MILLIS);
+      report.atMost(
+          "page " + name + ", median ms",
+          slowest.getValue().isInfinite() ? slowest.getValue() : millis,
+          GOAL_MILLIS);
       report.add("  its slowest request, " + slowest.getKey() + ", ms", slowest.getValue());
     } finally {
       connections.shutdown();
     }
   }
 
-  private void sendAll(List<String> batch, ExecutorService connections, Map<String, Double> millis) {
+  private void sendAll(
+      List<String> batch, ExecutorService connections, Map<String, Double> millis) {
     List<CompletableFuture<Void>> responses = new ArrayList<>();
     for (String request : batch) {
-      responses.add(CompletableFuture.runAsync(() -> millis.put(request, send(request)), connections));
+      responses.add(
+          CompletableFuture.runAsync(() -> millis.put(request, send(request)), connections));
     }
     responses.forEach(CompletableFuture::join);
   }

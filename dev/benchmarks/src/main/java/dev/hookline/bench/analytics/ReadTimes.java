@@ -52,7 +52,8 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       "SELECT incident_key FROM v_incidents ORDER BY (counted, opened_at) DESC LIMIT 1";
 
   void measure() {
-    report.add("baseline: one scan of v_changes, median ms", medianMillis(() -> analyst.query(BASELINE)));
+    report.add(
+        "baseline: one scan of v_changes, median ms", medianMillis(() -> analyst.query(BASELINE)));
     measureSearches();
     measureSearch("a delivery", analyst.strings(Sql.of(DELIVERY_ID)).get(0), EVENTS_GOAL_MILLIS);
     PanelFilter all = PanelFilter.of(ORG, END.minus(SPAN), END);

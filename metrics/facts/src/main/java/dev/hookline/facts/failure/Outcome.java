@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param isRework whether it repaired an earlier rollout
  */
 public record Outcome(
-    @Nullable String failure, @Nullable Instant rolledBackAt, @Nullable Instant recoveredAt, long incidents, boolean isRework) {
+    @Nullable String failure,
+    @Nullable Instant rolledBackAt,
+    @Nullable Instant recoveredAt,
+    long incidents,
+    boolean isRework) {
 
   /** The outcome of a deployment that is in no rollout. */
   public static final Outcome NONE = new Outcome(null, null, null, 0, false);

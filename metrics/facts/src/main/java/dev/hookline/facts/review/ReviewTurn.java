@@ -1,8 +1,7 @@
 package dev.hookline.facts.review;
 
-import dev.hookline.facts.graph.Timeline;
-import java.util.stream.Stream;
 import dev.hookline.facts.graph.PullRequestHistory;
+import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.people.People;
 import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequestChange;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,8 @@ public record ReviewTurn(
     List<String> requestedTeams,
     boolean knowsRequests) {
 
-  private static final ReviewTurn NONE = new ReviewTurn(null, null, null, List.of(), List.of(), false);
+  private static final ReviewTurn NONE =
+      new ReviewTurn(null, null, null, List.of(), List.of(), false);
   private static final String AUTHOR = "author";
   private static final String REVIEWERS = "reviewers";
 

@@ -1,6 +1,5 @@
 package dev.hookline.reports.panel;
 
-import java.util.Optional;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Durations;
 import java.time.DateTimeException;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -53,14 +53,16 @@ public record PanelFilter(
 
   /** Returns a filter for a whole organisation in UTC. */
   public static PanelFilter of(String org, Instant from, Instant to) {
-    return new PanelFilter(org, "", 0, "", "", from, to, PeriodUnit.suiting(from, to), ZoneId.of("UTC"));
+    return new PanelFilter(
+        org, "", 0, "", "", from, to, PeriodUnit.suiting(from, to), ZoneId.of("UTC"));
   }
 
   /**
    * Parses a filter from user input.
    *
-   * @param input org, repo, team, service, from, to, period and tz, each optional. The default period suits the length of the range. The key at
-   *     narrows the range to the period that contains that day
+   * @param input org, repo, team, service, from, to, period and tz, each optional. The default
+   *     period suits the length of the range. The key at narrows the range to the period that
+   *     contains that day
    * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
    *     data
    */

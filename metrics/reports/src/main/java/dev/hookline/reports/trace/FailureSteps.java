@@ -47,7 +47,8 @@ final class FailureSteps {
     if (reported != null && reported.isAfter(live)) {
       timeline.addStep(reported, "bad", new Label("Failure reported", service));
     }
-    timeline.addStep(deployment.timeOrNull("rolled_back_at"), "good", new Label("Rolled back", service));
+    timeline.addStep(
+        deployment.timeOrNull("rolled_back_at"), "good", new Label("Rolled back", service));
     timeline.addStep(
         recovered,
         "good",

@@ -25,7 +25,8 @@ final class OwnershipHistories {
     histories.add("an approval ends the wait", OwnershipHistories::approvals);
     histories.add("a review ends its request", OwnershipHistories::requests);
     histories.add("GitLab lists the reviewers", OwnershipHistories::gitLabRequests);
-    histories.add("a push or a comment is activity, also within a turn", OwnershipHistories::activity);
+    histories.add(
+        "a push or a comment is activity, also within a turn", OwnershipHistories::activity);
     histories.add("review load shows the spread", OwnershipHistories::reviewLoad);
   }
 
@@ -115,7 +116,8 @@ final class OwnershipHistories {
     h.open("2 09:00", "reminded").comment(h.ada, at("21 10:00"));
     h.expect(
         "SELECT number, waiting_since, last_activity_at, is_inactive"
-            + " FROM v_review_queue(at = '2026-04-02 00:00:00') WHERE org = '%s' ORDER BY number".formatted(h.org()),
+            + " FROM v_review_queue(at = '2026-04-02 00:00:00') WHERE org = '%s' ORDER BY number"
+                .formatted(h.org()),
         "1 2 09:00 2 09:00 true",
         "2 2 09:00 20 11:00 false",
         "3 2 09:00 21 10:00 false");

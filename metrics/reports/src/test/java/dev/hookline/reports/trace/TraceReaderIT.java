@@ -1,17 +1,16 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.simulator.organisation.Webhook;
-import com.fasterxml.jackson.databind.JsonNode;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.reports.correction.CorrectionCheck;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
@@ -19,6 +18,7 @@ import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -52,7 +52,9 @@ class TraceReaderIT {
   static void insertAndRead() {
     now = Instant.now();
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    TraceHistory.addTo(new SimulatedDatabase(database.writer())).add("undone", rollback()).computeFacts();
+    TraceHistory.addTo(new SimulatedDatabase(database.writer()))
+        .add("undone", rollback())
+        .computeFacts();
     analyst = database.analyst();
     reader = reader(TraceHistory.ORG, PeopleVisibility.VISIBLE);
     pages =
@@ -67,18 +69,24 @@ class TraceReaderIT {
     return Stream.of(
         report("deployment", "1", fields.formatted("a".repeat(40), "09:00")),
         report("deployment", "2", fields.formatted("b".repeat(40), "10:00")),
-        report("incident", "3", "'opened_at': '2026-03-02T10:30:00Z', 'resolved_at': '2026-03-02T12:00:00Z'"),
+        report(
+            "incident",
+            "3",
+            "'opened_at': '2026-03-02T10:30:00Z', 'resolved_at': '2026-03-02T12:00:00Z'"),
         report("deployment", "4", fields.formatted("a".repeat(40), "11:00")));
   }
 
   private static Webhook report(String type, String id, String fields) {
     String body = "{'id': '%s', 'service': 'web', %s}".formatted(id, fields).replace('\'', '"');
-    return new Webhook("api", type, id, Instant.parse("2026-03-03T00:00:00Z"), body.getBytes(UTF_8));
+    return new Webhook(
+        "api", type, id, Instant.parse("2026-03-03T00:00:00Z"), body.getBytes(UTF_8));
   }
 
   @Test
   void anIncidentDoesNotHideTheRollbackAfterIt() {
-    PanelFilter filter = PanelFilter.of("undone", Instant.parse("2026-03-01T00:00:00Z"), Instant.parse("2026-04-01T00:00:00Z"));
+    PanelFilter filter =
+        PanelFilter.of(
+            "undone", Instant.parse("2026-03-01T00:00:00Z"), Instant.parse("2026-04-01T00:00:00Z"));
     JsonNode row =
         new PanelReader(analyst, PeopleVisibility.HIDDEN)
             .panel(Panels.all().get("failed-deployments"), filter)
@@ -88,8 +96,10 @@ class TraceReaderIT {
     TracePage page = reader("undone", PeopleVisibility.HIDDEN).deployment(key).orElseThrow();
 
     assertThat(row.get("followed_by").asText()).isEqualTo("incident and rollback");
-    assertThat(page.answer()).contains("had an incident and was rolled back, and recovered after 1 h");
-    assertThat(steps(page)).containsSubsequence("Incident opened", "Rolled back", "Incident resolved");
+    assertThat(page.answer())
+        .contains("had an incident and was rolled back, and recovered after 1 h");
+    assertThat(steps(page))
+        .containsSubsequence("Incident opened", "Rolled back web", "Incident resolved");
   }
 
   @Test
