@@ -1,16 +1,16 @@
 -- title: Jobs
 -- order: 450
 -- chart: table
--- about: The flakiest, longest-waiting and slowest jobs come first. A failure is flaky if the job then passed on the same commit. The wait is for a runner, and the times are those of successful attempts. Attempts that were cancelled or skipped are left out. A job links to the run that shows its worst measure: the last flaky failure, the longest wait or the slowest run.
-SELECT job, workflow, repository, attempts, times[1] AS median_time_seconds, times[2] AS p90_seconds, median_wait_seconds,
-    flaky_failures, flaky_failures / attempts AS flaky_share, argMax(urls.url, version) AS url, all_rows
+-- about: The flakiest, longest-waiting and slowest jobs come first. A failure is flaky if the job then passed on the same commit. The queue time is the wait for a runner. The other times are those of successful attempts. Attempts that were cancelled or skipped are left out. A job links to the run that shows its worst measure: the last flaky failure, the longest wait or the slowest run.
+SELECT job, workflow, repository, attempts, times[1] AS median_time_seconds, times[2] AS p90_seconds, median_queue_time_seconds,
+    flaky_failures, flaky_failures / attempts AS flaky_attempts_share, argMax(urls.url, version) AS url, all_rows
 FROM internal_job_urls AS urls
 JOIN
 (
     -- Each job has a rank by each measure. Its highest rank counts, so the list has the worst jobs by all three.
     WITH [
         if(flaky_failures > 0, row_number() OVER (ORDER BY flaky_failures DESC, repository, workflow, job), all_rows + 1),
-        if(median_wait_seconds > 0, row_number() OVER (ORDER BY median_wait_seconds DESC, repository, workflow, job), all_rows + 1),
+        if(median_queue_time_seconds > 0, row_number() OVER (ORDER BY median_queue_time_seconds DESC, repository, workflow, job), all_rows + 1),
         row_number() OVER (ORDER BY times[1] DESC, repository, workflow, job)] AS ranks
     SELECT *, count() OVER () AS all_rows, arrayMin(ranks) AS top_rank, indexOf(ranks, top_rank) AS measure,
         job_ids[measure] AS linked_job_id
@@ -23,7 +23,7 @@ JOIN
             count() AS attempts,
             arrayMap(time -> if(isNaN(time), NULL, time), quantilesExactInclusiveIf(0.5, 0.9)(
                 assumeNotNull(run_seconds), conclusion = 'success' AND run_seconds IS NOT NULL)) AS times,
-            quantileExactInclusive(0.5)(queued_seconds) AS median_wait_seconds,
+            quantileExactInclusive(0.5)(queued_seconds) AS median_queue_time_seconds,
             countIf(is_flaky) AS flaky_failures,
             -- Each is the id in the maximum of (measure, job_id). One number is compared much faster than a tuple.
             [toUInt64(maxIf(bitShiftLeft(toInt128(toUnixTimestamp(assumeNotNull(finished_at))), 64) + job_id, is_flaky)),
@@ -41,5 +41,5 @@ JOIN
     LIMIT 50
 ) AS jobs ON job_id = linked_job_id AND repo_name = repository
 WHERE org = {org:String} AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
-GROUP BY job, workflow, repository, attempts, times, median_wait_seconds, flaky_failures, all_rows, top_rank, measure
+GROUP BY job, workflow, repository, attempts, times, median_queue_time_seconds, flaky_failures, all_rows, top_rank, measure
 ORDER BY top_rank, measure, repository, workflow, job

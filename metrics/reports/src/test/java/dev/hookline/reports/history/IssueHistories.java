@@ -272,7 +272,7 @@ final class IssueHistories {
           run.complete(at("2 10:13"), "success");
           h.expectPanel(
               "jobs",
-              "job, attempts, median_time_seconds, median_wait_seconds, flaky_share",
+              "job, attempts, median_time_seconds, median_queue_time_seconds, flaky_attempts_share",
               "lint 1 60 300 0",
               "test 2 600 120 0.5");
           h.expectPanel(
