@@ -24,6 +24,7 @@ import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -115,23 +116,11 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       from = day.isBefore(from) ? day : from;
     }
     from = from.isBefore(MIN_DAY) ? MIN_DAY : from;
+    Instant start = from.atStartOfDay(UTC).toInstant();
+    Instant end = to.atStartOfDay(UTC).toInstant();
+    PeriodUnit period = PeriodUnit.suiting(start, end);
     return new PanelFilter(
-        ORG,
-        repository.name(),
-        repository.id(),
-        "",
-        "",
-        from.atStartOfDay(UTC).toInstant(),
-        to.atStartOfDay(UTC).toInstant(),
-        PeriodUnit.parse(granularity(from, to)),
-        UTC);
-  }
-
-  private static String granularity(LocalDate from, LocalDate to) {
-    if (from.plusYears(3).isBefore(to)) {
-      return "year";
-    }
-    return from.plusMonths(6).isBefore(to) ? "month" : "week";
+        ORG, repository.name(), repository.id(), "", "", start, end, period, UTC);
   }
 
   private void printNextSteps(Installation installation, PanelFilter filter, boolean exit) {
@@ -145,9 +134,8 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
             "panel slow-changes" + options,
             "catalog suggest --org " + ORG);
     String query =
-        "/?org=%s&repo=%s&from=%s&to=%s&period=%s"
-            .formatted(
-                filter.org(), URLEncoder.encode(filter.repo(), UTF_8), from, to, filter.period());
+        "/?org=%s&repo=%s&from=%s&to=%s"
+            .formatted(filter.org(), URLEncoder.encode(filter.repo(), UTF_8), from, to);
     DemoText.nextSteps(
         terminal, commands, installation.console().map(page -> page.resolve(query)), exit);
   }
