@@ -76,7 +76,7 @@ public final class FindingsCommand extends InstallationCommand {
   /** Prints the main findings of a {@link FindingsAnswer} with their effects, and the coverage. */
   public static void print(Terminal terminal, String org, JsonNode answer) {
     answer.get("findings").forEach(finding -> printFinding(terminal, org, finding));
-    terminal.print(summary(answer));
+    terminal.printLine(summary(answer));
   }
 
   private static void printFinding(Terminal terminal, String org, JsonNode finding) {
@@ -86,7 +86,7 @@ public final class FindingsCommand extends InstallationCommand {
     terminal.printLine(finding.get("text").asText());
     Stream.concat(Stream.of(finding.get("detail")), finding.get("effects").valueStream())
         .filter(line -> !line.asText().isEmpty())
-        .forEach(line -> terminal.print("  " + ControlCharacters.toOneLine(line.asText())));
+        .forEach(line -> terminal.printLine("  " + line.asText()));
     terminal.print("  Rows: " + ControlCharacters.toOneLine(rowsCommand(org, finding)));
     terminal.print("");
   }
