@@ -46,7 +46,7 @@ export function card(kind, title, about, ...content) {
 /** Creates a card with a table. `units` maps the label of each column to its unit. */
 export function tableCard(kind, title, about, units, rows) {
   if (rows.length === 0) {
-    return card(kind, title, about, element("p", { class: "empty" }, "None yet"));
+    return card(kind, title, about, element("p", { class: "none" }, "None yet"));
   }
   const table = {
     columns: Object.entries(units).map(([label, unit]) => ({ name: label, label, unit })),
@@ -135,7 +135,7 @@ function tableCards({ messages, destinations, rules }) {
 /** Replaces only the cards that have changed. */
 function show(response) {
   const cards = response.problem
-    ? [card("wide", "Alerts", "Messages that rules send.", element("p", {}, response.problem))]
+    ? [card("wide", "Alerts", "", element("p", { class: "none" }, response.problem))]
     : tableCards(response);
   if (alertCards.children.length !== cards.length) alertCards.replaceChildren(...cards);
   cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));

@@ -19,13 +19,20 @@ const NO_DATA_YET =
   "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
 /** How many cards fill the first screen. The next card must be wide, or it would change the last row. */
 const FIRST_SCREEN = { delivery: 6 };
-/** Former pages, which are now parts of Pipeline. */
-const MOVED = ["data", "alerts", "system"];
+/** Former pages, and the pages that now have their content. */
+const MOVED = new Map([
+  ["data", "pipeline"],
+  ["alerts", "pipeline"],
+  ["system", "pipeline"],
+  ["people-and-agents", "pull-requests"],
+]);
 const SCOPE_FILTERS = [
   { name: "team", sqlName: "team", plural: "teams" },
   { name: "repo", sqlName: "repo_id", plural: "repositories" },
   { name: "service", sqlName: "service", plural: "services" },
 ];
+/** The filters that a page has only if one of its panels uses them. */
+const OPTIONAL_FILTERS = [...SCOPE_FILTERS, { name: "period", sqlName: "period" }];
 const main = document.querySelector("main");
 const [content, scope, problem] = ["page", "scope", "problem"].map((id) =>
   document.getElementById(id),
@@ -65,6 +72,16 @@ function failureText({ isPermanent, message }) {
 
 function currentPage() {
   return parameter("page") || "delivery";
+}
+
+/** Returns the filters that apply to the current page. The others stay in the URL, for the next page. */
+function pageFilters() {
+  const used = (pages.get(currentPage()) ?? []).flatMap((panel) => panel.parameters);
+  const applying = filters();
+  for (const { name, sqlName } of OPTIONAL_FILTERS) {
+    if (!used.includes(sqlName)) delete applying[name];
+  }
+  return applying;
 }
 
 async function loadPages() {
@@ -113,7 +130,7 @@ async function showCards(page, choices, isOutdated) {
     showNavigation();
     watchLatestEvents();
   }
-  setTimeout(() => showFilters(choices)); // while the panels load
+  setTimeout(() => showFilters(choices, pageFilters())); // while the panels load
   if (!isPage(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
     const unknown = `No data: no event of the organisation “${choices.org}” has arrived.`;
@@ -181,7 +198,7 @@ async function showPanels(page, isOutdated) {
 /** Returns the panel with its table and its filter in words, or with an error. */
 async function loadPanel(panel) {
   try {
-    return { panel, ...(await get("panel", { name: panel.name, ...filters() })) };
+    return { panel, ...(await get("panel", { name: panel.name, ...pageFilters() })) };
   } catch (error) {
     return { panel, error };
   }
@@ -198,7 +215,7 @@ function sleep(ms) {
 /** Returns a note such as "all teams" if a panel cannot apply a selected filter. */
 function ignoredFiltersNote(panel) {
   const ignored = SCOPE_FILTERS.filter(
-    ({ name, sqlName }) => parameter(name) && !panel.parameters.includes(sqlName),
+    ({ name, sqlName }) => pageFilters()[name] && !panel.parameters.includes(sqlName),
   );
   return ignored.length > 0 && `all ${ignored.map(({ plural }) => plural).join(" and ")}`;
 }
@@ -225,7 +242,7 @@ function showMessage(page, text) {
 }
 
 function route() {
-  if (MOVED.includes(parameter("page"))) setParameter("page", "pipeline");
+  if (MOVED.has(currentPage())) setParameter("page", MOVED.get(currentPage()));
   if (requestedUrl !== link()) {
     requestedUrl = link();
     main.ariaBusy = true;

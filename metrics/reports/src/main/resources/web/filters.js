@@ -4,10 +4,11 @@ import { combobox } from "./combobox.js";
 
 const DAY_MS = 86_400_000;
 const CUSTOM = "Other days";
-const PERIODS = ["day", "week", "month", "quarter", "year"];
+const PERIODS = ["", "day", "week", "month", "quarter", "year"];
+/** The filters behind the button "More filters". */
+const MORE = ["repo", "period", "tz"];
 const form = document.getElementById("filters");
 const fields = form.elements;
-const toggle = document.getElementById("filters-toggle");
 /** The choices and filters that the form shows, as JSON. */
 let renderedState;
 /** The names that the comboboxes suggest. */
@@ -53,20 +54,20 @@ function lastMonths(count) {
   const [year, month] = today().split("-").map(Number);
   const end = month - 1 - ((month - 1) % count);
   const firstDay = (index) => new Date(Date.UTC(year, index)).toISOString().slice(0, 10);
-  return { from: firstDay(end - count), to: firstDay(end), period: "" };
+  return { from: firstDay(end - count), to: firstDay(end) };
 }
 
 function ranges() {
   const monday = mondayOf(today());
   return {
-    "Last 7 days": { from: "7d", to: "", period: "day" },
-    "Last full week": { from: addDays(monday, -7), to: monday, period: "day" },
-    "Last 14 days": { from: "14d", to: "", period: "day" },
-    "Last 30 days": { from: "30d", to: "", period: "" },
+    "Last 7 days": { from: "7d", to: "" },
+    "Last full week": { from: addDays(monday, -7), to: monday },
+    "Last 14 days": { from: "14d", to: "" },
+    "Last 30 days": { from: "30d", to: "" },
     "Last full month": lastMonths(1),
-    "About 3 months": { from: "", to: "", period: "" }, // 90 days, and back to a Monday
+    "About 3 months": { from: "", to: "" }, // 90 days, and back to a Monday
     "Last full quarter": lastMonths(3),
-    "Last 365 days": { from: "365d", to: "", period: "month" },
+    "Last 365 days": { from: "365d", to: "" },
   };
 }
 
@@ -78,22 +79,23 @@ function parseDay(text, fallback) {
 
 function setOptions(select, values, selected) {
   select.replaceChildren(
-    ...[...new Set([...values, selected])].map((value) => new Option(value, value)),
+    ...[...new Set([...values, selected])].map((value) => new Option(value || "Automatic", value)),
   );
   select.value = selected;
 }
 
-function showDays() {
-  for (const field of [fields.from, fields.to]) {
-    field.parentElement.hidden = fields.range.value !== CUSTOM;
-  }
+function showField(name, isShown) {
+  fields[name].closest("div").hidden = !isShown;
 }
 
-/** Updates the form if the choices or the filters have changed. */
-export function showFilters(choices) {
-  const filter = filters();
+function showDays() {
+  for (const name of ["from", "to"]) showField(name, fields.range.value === CUSTOM);
+}
+
+/** Updates the form if its arguments have changed. `filter` has only the filters that apply to the page. */
+export function showFilters(choices, filter) {
   latestChoices = choices;
-  for (const [name, setValue] of Object.entries(comboboxSetters)) setValue(filter[name]);
+  for (const [name, setValue] of Object.entries(comboboxSetters)) setValue(filter[name] ?? "");
   const state = JSON.stringify([choices, filter]);
   if (state === renderedState) return;
   renderedState = state;
@@ -101,7 +103,12 @@ export function showFilters(choices) {
     ([, { from, to }]) => from === filter.from && to === filter.to,
   ) ?? [CUSTOM];
   setOptions(fields.org, choices.orgs, choices.org);
-  setOptions(fields.period, PERIODS, filter.period || "week");
+  setOptions(fields.period, PERIODS, filter.period ?? "");
+  showField("org", fields.org.length > 1);
+  for (const name of ["service", "team", ...MORE]) showField(name, name in filter);
+  const setCount = MORE.filter((name) => filter[name]).length;
+  fields.more.textContent = setCount > 0 ? `More filters: ${setCount} set` : "More filters";
+  fields.more.classList.toggle("set", setCount > 0);
   if (document.activeElement.type === "date") return; // the user is typing
   setOptions(fields.range, [...Object.keys(ranges()), CUSTOM], range);
   // in the URL, "to" is the day after the last one
@@ -110,8 +117,9 @@ export function showFilters(choices) {
   showDays();
 }
 
-// On a phone the form is folded away.
-toggle.addEventListener("click", () => (toggle.ariaExpanded = form.classList.toggle("open")));
+fields.more.addEventListener("click", () => {
+  fields.more.ariaExpanded = fields.more.ariaExpanded === "false";
+});
 // After the browser's Back the dates must follow the URL.
 addEventListener("popstate", (event) => {
   if (event.isTrusted) form.querySelector("[type=date]:focus")?.blur();
@@ -123,7 +131,7 @@ form.addEventListener("change", ({ target: { name, type, value } }) => {
     }
   } else if (name === "range") {
     showDays();
-    if (value !== CUSTOM) navigate(link(ranges()[value]));
+    if (value !== CUSTOM) navigate(link({ ...ranges()[value], period: "" }));
   } else if (type === "select-one") {
     navigate(
       link(name === "org" ? { org: value, team: "", repo: "", service: "" } : { [name]: value }),

@@ -40,11 +40,11 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   );
   card.classList.toggle("wide", isWide(panel, shown));
   if (!shown) {
-    card.append(element("p", { class: "empty" }, "Not loaded"));
+    card.append(element("p", { class: "none" }, "Not loaded"));
   } else if (panel.chart === "findings") {
     card.append(...findingViews(shown, link));
   } else if (shown.rows.length === 0) {
-    card.append(element("p", { class: "empty" }, panel.chart === "table" ? "None" : "No data"));
+    card.append(element("p", { class: "none" }, panel.chart === "table" ? "None" : "No data"));
   } else if (panel.chart === "value") {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {

@@ -66,7 +66,7 @@ function refusalRow({ org, source, status, reason, count, last }) {
 
 function refusalCard(refusals) {
   if (!refusals) {
-    const unknown = element("p", { class: "empty" }, "Unknown: the gateway does not report them");
+    const unknown = element("p", { class: "none" }, "Unknown: the gateway does not report them");
     return card("wide", TITLE, ABOUT, unknown);
   }
   return tableCard(

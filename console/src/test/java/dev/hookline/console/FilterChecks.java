@@ -21,16 +21,21 @@ abstract class FilterChecks {
   }
 
   @Test
-  void aFilterIsInTheAddressAndStaysOnOtherPages() {
+  void aFilterStaysOnOtherPagesAndIsShownWhereItApplies() {
     console.open("page=issues");
     search("team", "sho");
     browser.type(Keys.ENTER);
     browser.awaitText("#scope", "acme, team shop");
-    browser.click("nav [data-page=ci]");
+    browser.awaitText("#panel-time-in-status .tag", "all teams");
 
-    browser.awaitText("#panel-workflows .tag", "all teams");
-    assertThat(browser.evaluate("location.search").asText())
-        .startsWith("?page=ci&org=acme&team=shop");
+    // No panel about CI knows teams.
+    browser.click("nav [data-page=ci]");
+    browser.awaitText("#panel-ci-summary", "Success rate");
+    browser.awaitTrue("!document.forms.filters.team.offsetParent");
+    assertThat(browser.texts("#scope").get(0)).doesNotContain("shop");
+
+    browser.click("nav [data-page=delivery]");
+    browser.awaitText("#scope", "acme, team shop");
   }
 
   @Test
@@ -107,32 +112,21 @@ abstract class FilterChecks {
   }
 
   @Test
-  void theFiltersAreOneRowOnADesktopAndFoldedOnAPhone() {
-    String tops =
-        "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.getBoundingClientRect().top)";
-    console.open("page=delivery");
-    browser.awaitTrue("document.forms.filters.from.offsetParent");
-    List<String> desktop = browser.strings(tops);
-    assertThat(desktop).hasSize(9).containsOnly(desktop.get(0));
-    try {
-      browser.emulate(380, "light");
-      browser.awaitTrue(tops + ".length === 0");
-      assertThat(
-              browser
-                  .evaluate(
-                      "document.querySelector('.findings .nothing').getBoundingClientRect().bottom")
-                  .asInt())
-          .isLessThan(560);
-      browser.click("#filters-toggle");
-      assertThat(browser.strings(tops)).hasSize(9);
-    } finally {
-      browser.emulate(1360, "light");
-    }
+  void rareFiltersAreBehindAButtonThatCountsThoseThatAreSet() {
+    String shown = "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.name)";
+    console.open("page=delivery&tz=Europe/Berlin");
+    browser.awaitText("#filters > button", "1 set");
+    assertThat(browser.strings(shown))
+        .containsExactly("org", "service", "team", "range", "from", "to", "more");
+
+    browser.click("#filters > button");
+    assertThat(browser.strings(shown)).endsWith("more", "repo", "period", "tz");
   }
 
   /** Types into a filter, and returns what it then offers. */
   private List<String> search(String filter, String text) {
     browser.awaitTrue("document.forms.filters.org.length > 0");
+    browser.evaluate("document.querySelector('#filters > [aria-expanded=false]')?.click()");
     browser.evaluate(
         "{ const e = document.forms.filters.%s; e.focus(); e.select() }".formatted(filter));
     browser.type(text);

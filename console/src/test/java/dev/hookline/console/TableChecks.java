@@ -62,6 +62,14 @@ abstract class TableChecks {
   }
 
   @Test
+  void anEmptyTableIsOneLine() {
+    show("[['name']]", "[]");
+
+    assertThat(browser.evaluate("document.querySelector('#panel-test').offsetHeight").asInt())
+        .isBetween(10, 40);
+  }
+
+  @Test
   void noTextOfACsvFileIsAFormula() throws IOException {
     show(
         "[['=title'], ['wait_seconds', 'SECONDS'], ['link']]",

@@ -182,7 +182,7 @@ class WebPageIT {
   }
 
   @Test
-  void aFormerPageLeadsToPipeline() {
+  void aFormerPageLeadsToItsSuccessor() {
     console.open("page=data&team=shop");
 
     assertThat(browser.texts("nav [aria-current]")).containsExactly("Pipeline");
@@ -193,6 +193,8 @@ class WebPageIT {
           "import('./url.js').then(url => url.navigate(url.link({ page: '%s' })))".formatted(page));
       assertThat(browser.evaluate("location.search").asText()).startsWith("?page=pipeline&");
     }
+    console.open("page=people-and-agents");
+    assertThat(browser.texts("nav [aria-current]")).containsExactly("Pull requests");
   }
 
   @Test
