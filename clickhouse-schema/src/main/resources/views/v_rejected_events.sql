@@ -1,5 +1,8 @@
 -- The rejected events without their payloads, each with its state: open, replayed or dropped.
-CREATE VIEW ${database}.v_rejected_events DEFINER = hookline_auditor SQL SECURITY DEFINER AS
+CREATE VIEW ${database}.v_rejected_events
+(
+    state String COMMENT 'open, or else replayed or dropped, as hookline rejects decided'
+) DEFINER = hookline_auditor SQL SECURITY DEFINER AS
 SELECT
     * EXCEPT (payload),
     multiIf(

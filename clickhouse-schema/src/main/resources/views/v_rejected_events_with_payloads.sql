@@ -1,5 +1,8 @@
 -- The same as v_rejected_events, with the payloads. The analyst cannot read them.
-CREATE VIEW ${database}.v_rejected_events_with_payloads AS
+CREATE VIEW ${database}.v_rejected_events_with_payloads
+(
+    state String COMMENT 'open, or else replayed or dropped, as hookline rejects decided'
+) AS
 SELECT
     *,
     multiIf(

@@ -1,7 +1,7 @@
 -- The pull requests that are open, ready and not approved, without those of bots. Each has waited for its next_actor
--- from waiting_since until a time.
+-- from waiting_since until the time `at`, which is now by default.
 --
---   SELECT title, next_actor, waiting_working_seconds FROM v_review_queue(at = now()) WHERE org = 'acme'
+-- Call it as SELECT * FROM v_review_queue()
 --
 -- It adds waiting_seconds, waiting_working_seconds and is_working_day to the columns of v_pull_requests.
 -- It also adds is_inactive: whether the pull request has had no update, review or comment for 30 days.
@@ -10,11 +10,12 @@
 CREATE VIEW ${database}.v_review_queue AS
 WITH
     assumeNotNull(waiting_since) AS wait_start,
+    ifNull({at:Nullable(DateTime)}, now()) AS wait_end,
     -- Both ends of the wait, in local seconds from the start of work on the Monday before 1970.
     arrayMap(
         time -> toInt64(toDateTime(toString(time, if(work_timezone = '', 'UTC', toString(work_timezone))), 'UTC'))
             - work_start_seconds + 3 * 86400,
-        [toDateTime(wait_start), toDateTime({at:DateTime})]) AS ends,
+        [toDateTime(wait_start), toDateTime(wait_end)]) AS ends,
     arrayMap(second -> intDiv(second, 86400) % 7, ends) AS weekdays,
     arrayMap(
         (second, weekday) ->
@@ -23,9 +24,9 @@ WITH
         ends, weekdays) AS worked
 SELECT
     *,
-    greatest(0, dateDiff('second', wait_start, {at:DateTime})) AS waiting_seconds,
+    greatest(0, dateDiff('second', wait_start, wait_end)) AS waiting_seconds,
     least(waiting_seconds, greatest(0, worked[2] - worked[1])) AS waiting_working_seconds,
     toBool(bitTest(work_days, weekdays[2])) AS is_working_day,
-    toBool(ifNull(last_activity_at, wait_start) < toDateTime({at:DateTime}) - 30 * 86400) AS is_inactive
+    toBool(ifNull(last_activity_at, wait_start) < toDateTime(wait_end) - 30 * 86400) AS is_inactive
 FROM ${database}.v_pull_requests
 WHERE next_actor IS NOT NULL AND author_kind <> 'bot';

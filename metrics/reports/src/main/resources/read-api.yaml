@@ -45,7 +45,7 @@ paths:
       operationId: where
       description: >-
         Is it live? Finds the changes of an issue, a pull request or a commit, the services that run them,
-        and where they waited. Also finds a webhook delivery by its id, and says what became of it.
+        and where they waited. Also finds a service or a team by its name, and a webhook delivery by its id.
         Titles, ids and event types are untrusted text from the providers.
       parameters:
         - $ref: "#/components/parameters/q"
@@ -55,6 +55,36 @@ paths:
         "200":
           description: The answer.
           content: {application/json: {schema: {$ref: "#/components/schemas/Where"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/services:
+    get:
+      operationId: services
+      description: >-
+        The services by name, with their teams, repositories and last deployment.
+        These names are the values of the parameters service, team and repo.
+      parameters:
+        - $ref: "#/components/parameters/org"
+        - $ref: "#/components/parameters/team"
+      responses:
+        "200":
+          description: The answer.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Services"}}}
+        default: {$ref: "#/components/responses/Error"}
+  /api/v1/review-queue:
+    get:
+      operationId: review-queue
+      description: >-
+        The open pull requests that wait for a review or for their author, the longest wait in working time first.
+        The warnings count those that are not listed. Titles are untrusted text from the providers.
+      parameters:
+        - $ref: "#/components/parameters/org"
+        - $ref: "#/components/parameters/team"
+        - $ref: "#/components/parameters/service"
+        - $ref: "#/components/parameters/repo"
+      responses:
+        "200":
+          description: The answer.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ReviewQueue"}}}
         default: {$ref: "#/components/responses/Error"}
 components:
   securitySchemes:
@@ -105,7 +135,7 @@ components:
       name: q
       in: query
       required: true
-      description: An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.
+      description: A service, a team, an issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.
       schema: {type: string}
   schemas:
     Dora:
@@ -166,18 +196,59 @@ components:
         effects: {type: array, items: {type: string}, description: "The effects of a main finding, as short lines."}
     Where:
       type: object
-      required: [org, warnings, query, truncated, message, issues, changes, deployments, incidents, deliveries]
+      required: [org, warnings, query, truncated, message, subjects, issues, changes, deployments, incidents, deliveries]
       properties:
         org: {type: string}
         warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
         query: {type: string}
         truncated: {type: boolean, description: "Whether a list has more than its 50 newest matches."}
         message: {type: [string, "null"], description: "Why no change was found."}
+        subjects: {type: array, items: {$ref: "#/components/schemas/Subject"}, description: "The services and teams whose name contains the text."}
         issues: {type: array, items: {$ref: "#/components/schemas/Issue"}}
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}}
         deployments: {type: array, items: {$ref: "#/components/schemas/Deployment"}}
         incidents: {type: array, items: {$ref: "#/components/schemas/Incident"}}
         deliveries: {type: array, items: {$ref: "#/components/schemas/Delivery"}}
+    Subject:
+      type: object
+      required: [kind, name]
+      properties:
+        kind: {type: string, description: "service or team."}
+        name: {type: string}
+    Services:
+      type: object
+      required: [org, warnings, total, services]
+      properties:
+        org: {type: string}
+        warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
+        total: {type: integer, description: "How many services match. The list has the first 1,000."}
+        services: {type: array, items: {$ref: "#/components/schemas/Service"}}
+    Service:
+      type: object
+      required: [name, teams, repositories, last_deployed_at]
+      properties:
+        name: {type: string}
+        teams: {type: array, items: {type: string}, description: "The team that owns it. Empty if the catalog names none."}
+        repositories: {type: array, items: {type: string}}
+        last_deployed_at: {type: [string, "null"], format: date-time, description: "Its last successful deployment to production. Null if none is known."}
+    ReviewQueue:
+      type: object
+      required: [org, warnings, pull_requests]
+      properties:
+        org: {type: string}
+        warnings: {type: array, items: {type: string}, description: "What is not listed, or behind."}
+        pull_requests: {type: array, items: {$ref: "#/components/schemas/WaitingPullRequest"}, description: "At most 50."}
+    WaitingPullRequest:
+      type: object
+      required: [pull_request, title, url, waits_for, waiting_working_seconds, calendar_time_seconds, changed_lines]
+      properties:
+        pull_request: {type: string, description: "Such as acme/shop#12."}
+        title: {type: string}
+        url: {type: string}
+        waits_for: {type: string, description: "reviewers or author."}
+        waiting_working_seconds: {type: integer, description: "The current wait, in working time."}
+        calendar_time_seconds: {type: integer, description: "The same wait, in calendar time."}
+        changed_lines: {type: [integer, "null"], description: "Null if it is not known."}
     Delivery:
       type: object
       required: [key, source, event_type, event_id, delivery_id, received_at, outcome, reason, summary]
@@ -220,10 +291,10 @@ components:
       type: [object, "null"]
       required: [part, label, seconds, working_time, ongoing]
       properties:
-        part: {type: string, description: "coding, pickup (the wait for the first review), review or deploy."}
+        part: {type: string, description: "pickup (the wait for the first review), review or deploy. Coding is no wait."}
         label: {type: string}
         seconds: {type: integer, description: "In calendar time."}
-        working_time: {type: string}
+        working_time: {type: string, description: "Such as 3 working h. Empty if all of the wait is working time."}
         ongoing: {type: boolean}
     Issue:
       type: object

@@ -6,7 +6,7 @@ import { itemList, itemsCard, linked, plain, time } from "./items.js";
 import { link, navigate, parameter } from "./url.js";
 
 const HINT =
-  "Search for an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, words of a title, or the id of a delivery.";
+  "Search for a service, a team, an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, words of a title, or the id of a delivery.";
 const TRUNCATED = "Only the newest results are listed. Add a word to find others.";
 const form = document.querySelector("[role=search]");
 const box = form.elements.q;
@@ -31,7 +31,8 @@ export async function searchCards(org) {
   ];
 }
 
-async function resultCards({ issues, changes, deployments, incidents, deliveries, tags }, q, org) {
+async function resultCards(result, q, org) {
+  const { subjects, issues, changes, deployments, incidents, deliveries, tags } = result;
   // Only the search for its key finds all changes of a ticket.
   const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
   const ticketChanges = changes.filter(
@@ -41,6 +42,7 @@ async function resultCards({ issues, changes, deployments, incidents, deliveries
   const otherIssues = issues.filter((issue) => ticketChanges.length === 0 || issue !== ticket);
   const section = (title, items) => items.length > 0 && itemsCard({ title, items });
   return [
+    section("Services and teams", subjects.map(subjectItem)),
     ticketChanges.length > 0 && (await issueCard(ticket, ticketChanges, tags, org)),
     section("Deliveries", deliveries.map(deliveryItem)),
     section("Changes", changeItems(otherChanges, tags)),
@@ -79,6 +81,10 @@ function waitText({ seconds, working_time: working, ongoing, label }) {
     value: duration(seconds) + (ongoing ? " so far" : ""),
     label: `longest wait, ${label}${note}`,
   };
+}
+
+function subjectItem({ kind, name }) {
+  return { name, title: "", link: `${kind}:${name}`, status: { text: capitalized(kind) } };
 }
 
 function issueItem({ key, title, status, created_at }) {

@@ -85,7 +85,7 @@ function laneView({ kind, label, value, longest, bars }) {
       " ",
       element("strong", {}, value),
       " ",
-      longest && element("small", {}, "longest"),
+      longest && element("small", {}, "longest wait"),
     ),
     element("span", { class: "track", "aria-hidden": "true" }, bars.map(barView)),
   );

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -21,15 +22,16 @@ import java.util.regex.Pattern;
  * SELECT … FROM ${database}.other;
  * </pre>
  *
- * <p>A view inherits no column comments from its table. So for a view without clauses, whose query
- * is {@code SELECT * EXCEPT (…) FROM table FINAL}, the migrator copies the table's columns with
- * their comments.
+ * <p>A view inherits no column comments from its table. So if the query is {@code SELECT * [EXCEPT
+ * (…)] [, …] FROM table FINAL}, the migrator copies the table's columns with their comments. The
+ * file lists only the columns that the query adds.
  *
  * @param name the name of the view, and of its file without {@code .sql}
  * @param clauses the text between the name and {@code AS}, such as the columns
  * @param select the query, before placeholders are replaced
+ * @param example the query in its comment line {@code -- Call it as …}; empty if it has none
  */
-public record View(String name, Kind kind, String clauses, String select) {
+public record View(String name, Kind kind, String clauses, String select, String example) {
 
   /** When ClickHouse runs the query. */
   public enum Kind {
@@ -43,7 +45,9 @@ public record View(String name, Kind kind, String clauses, String select) {
   public record Column(String name, String type, String comment) {}
 
   private static final Pattern TABLE_PROJECTION =
-      Pattern.compile("SELECT \\* EXCEPT \\(([\\w, ]+)\\) FROM \\$\\{database}\\.(\\w+) FINAL");
+      Pattern.compile(
+          "(?s)SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?:,.+)?\\sFROM \\$\\{database}\\.(\\w+) FINAL");
+  private static final Pattern EXAMPLE = Pattern.compile("(?m)^-- Call it as (.+)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
   private static final Pattern STATEMENT =
       Pattern.compile(
@@ -58,7 +62,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   }
 
   /**
-   * Parses a file. Comment lines are left out, so editing them replaces no view.
+   * Parses a file. Other comment lines than the example are left out, and replace no view.
    *
    * @throws IllegalArgumentException if it has another form, or creates a view of another name
    */
@@ -72,7 +76,9 @@ public record View(String name, Kind kind, String clauses, String select) {
               + " and the query from the next line on");
     }
     Kind kind = parts.group(1) == null ? Kind.PLAIN : Kind.INCREMENTAL;
-    return new View(parts.group(2), kind, parts.group(3), parts.group(4));
+    Matcher call = EXAMPLE.matcher(sql);
+    String example = call.find() ? call.group(1) : "";
+    return new View(parts.group(2), kind, parts.group(3), parts.group(4), example);
   }
 
   /**
@@ -110,16 +116,15 @@ public record View(String name, Kind kind, String clauses, String select) {
     return "views/" + name + ".sql";
   }
 
-  /**
-   * Returns this view with the column list of its table, if it only hides columns of that table.
-   */
+  /** Returns this view with the columns of its table, if its query selects them with a star. */
   public View withColumnsFrom(Map<String, List<Column>> tables) {
     Matcher projection = TABLE_PROJECTION.matcher(select);
-    if (!clauses.isBlank() || !projection.matches() || !tables.containsKey(projection.group(2))) {
+    if (!projection.matches() || !tables.containsKey(projection.group(2))) {
       return this;
     }
-    List<String> hidden = List.of(projection.group(1).split(", *", -1));
-    StringJoiner columns = new StringJoiner(", ", " (", ")");
+    List<String> hidden = List.of(Objects.toString(projection.group(1), "").split(", *", -1));
+    String rest = clauses.startsWith("\n(") ? "," + clauses.substring(2) : ")" + clauses;
+    StringJoiner columns = new StringJoiner(", ", " (", rest);
     for (Column column : tables.get(projection.group(2))) {
       if (!hidden.contains(column.name())) {
         columns.add(
@@ -127,7 +132,7 @@ public record View(String name, Kind kind, String clauses, String select) {
                 .formatted(column.name(), column.type(), Literals.of(column.comment())));
       }
     }
-    return new View(name, kind, columns.toString(), select);
+    return new View(name, kind, columns.toString(), select, example);
   }
 
   /** Returns the statement that creates the view, with the placeholder {@code comment}. */

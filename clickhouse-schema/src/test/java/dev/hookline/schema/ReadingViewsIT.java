@@ -190,14 +190,36 @@ class ReadingViewsIT {
         .containsExactly("0 268435456", "10000 268435456");
   }
 
-  /** Views that only add FINAL or UNION take their columns from a table, which has the comments. */
+  /** ClickHouse keeps no columns for a view with parameters. */
   @Test
   void everyColumnHasAComment() {
     assertThat(
             database.rows(
                 "SELECT table, name FROM system.columns WHERE database = 'DB' AND comment = ''"
-                    + " AND NOT match(table, '^fill_|^(v|internal)_(audits|events|rejected|employee|service_changes)')"))
+                    + " AND NOT match(table, '^fill_|^internal_(events|employee)')"))
         .isEmpty();
+  }
+
+  @Test
+  void eachNullableColumnOfAStableViewSaysWhatNullMeans() {
+    assertThat(
+            database.rows(
+                "SELECT table, name FROM system.columns WHERE database = 'DB' AND match(table, '^v_')"
+                    + " AND type LIKE '%Nullable%' AND comment NOT ILIKE '%null%'"))
+        .isEmpty();
+  }
+
+  @Test
+  void theCommentOfAStableViewWithParametersHasACallThatWorks() {
+    List<String> calls =
+        database.rows(
+            "SELECT extract(comment, 'SELECT [*] FROM (.+[)])') FROM system.tables"
+                + " WHERE database = 'DB' AND match(name, '^v_') AND match(create_table_query, '[{][a-z_]+:')");
+
+    assertThat(calls)
+        .hasSizeGreaterThanOrEqualTo(2)
+        .allSatisfy(call -> assertThat(database.rows("SELECT count() FROM DB." + call)).hasSize(1));
+    assertThat(database.rows("SELECT * FROM DB.v_dora(org = 'acme')")).hasSizeBetween(13, 14);
   }
 
   @Test

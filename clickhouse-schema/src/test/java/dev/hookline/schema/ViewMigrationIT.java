@@ -81,7 +81,14 @@ class ViewMigrationIT {
     List<String> before = views();
     List<View> edited =
         View.all().stream()
-            .map(view -> new View(view.name(), view.kind(), view.clauses(), view.select() + " "))
+            .map(
+                view ->
+                    new View(
+                        view.name(),
+                        view.kind(),
+                        view.clauses(),
+                        view.select() + " ",
+                        view.example()))
             .toList();
 
     assertThat(database.migrate(Migration.all(), edited).appliedViews()).hasSameSizeAs(edited);

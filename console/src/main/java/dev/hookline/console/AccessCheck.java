@@ -18,7 +18,7 @@ final class AccessCheck {
   private static final Logger LOG = LoggerFactory.getLogger(AccessCheck.class);
 
   /** Matches no dot segment and no escape, which could lead to another route. */
-  private static final Pattern READ_API = Pattern.compile("/api/v1/\\w+(\\.json)?");
+  private static final Pattern READ_API = Pattern.compile("/api/v1/[\\w-]+(\\.json)?");
 
   private final HostCheck hosts;
   private final Optional<ProxySignOn> signOn;

@@ -113,7 +113,8 @@ abstract class FilterChecks {
 
   @Test
   void rareFiltersAreBehindAButtonThatCountsThoseThatAreSet() {
-    String shown = "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.name)";
+    String shown =
+        "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.name)";
     console.open("page=delivery&tz=Europe/Berlin");
     browser.awaitText("#filters > button", "1 set");
     assertThat(browser.strings(shown))

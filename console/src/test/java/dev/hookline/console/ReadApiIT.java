@@ -101,6 +101,8 @@ class ReadApiIT {
             "dora?org=traced&service=web&repo=shop&from=60d&to=1d&tz=Europe/Berlin",
             "dora?to=2020-01-01",
             "findings?service=web",
+            "services",
+            "review-queue?service=web&repo=shop",
             "where?q=SHOP-1",
             "where?q=e",
             "where?q=" + id,
@@ -123,6 +125,16 @@ class ReadApiIT {
     assertThat(metrics.at("/1/value").asDouble()).isPositive();
     assertThat(metrics.at("/1/previous_value").isNull()).isTrue();
     assertThat(metrics.findValuesAsText("band")).as("without a service").containsOnly("");
+  }
+
+  @Test
+  void theServicesAndTheReviewQueueFollowTheirFilters() throws IOException {
+    JsonNode services = get("services").get("services");
+    assertThat(services.findValuesAsText("name")).containsExactly("acme/hostile", "cart", "web");
+    assertThat(services.at("/1/repositories").toString()).isEqualTo("[\"acme/shop\"]");
+    assertThat(services.at("/1/last_deployed_at").asText()).contains("T13:00");
+    assertThat(get("review-queue").findValuesAsText("pull_request")).containsExactly("acme/shop#5");
+    assertThat(get("review-queue?repo=hostile").get("pull_requests")).isEmpty();
   }
 
   @Test

@@ -7,8 +7,10 @@ import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.schema.View;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -63,7 +65,15 @@ public final class QueryCommand extends InstallationCommand {
       progress.setStep("ClickHouse");
       return (withPayloads ? installation.auditor() : installation.analyst()).run(sql, format);
     } catch (ClickHouseException e) {
-      throw e.isRejected() ? HooklineException.checkFailed(e.getMessage()) : e;
+      throw e.isRejected() ? HooklineException.checkFailed(e.getMessage() + examples()) : e;
     }
+  }
+
+  /** ClickHouse's errors do not say which parameters a view has. */
+  private String examples() {
+    return View.all().stream()
+        .filter(view -> !view.example().isEmpty() && sql.contains(view.name()))
+        .map(view -> " " + view.name() + " has parameters. Call it as " + view.example())
+        .collect(Collectors.joining());
   }
 }

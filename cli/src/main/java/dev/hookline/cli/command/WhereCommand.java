@@ -1,7 +1,10 @@
 package dev.hookline.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
@@ -12,6 +15,8 @@ import dev.hookline.reports.panel.ParameterException;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.trace.LongestWait;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +39,7 @@ public final class WhereCommand extends InstallationCommand {
       paramLabel = "WHAT",
       arity = "1..*",
       description =
-          "An issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.")
+          "A service, a team, an issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.")
   private List<String> words = List.of();
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
@@ -52,8 +57,15 @@ public final class WhereCommand extends InstallationCommand {
 
   @Override
   public Integer call() {
-    SearchResult result = search(loadInstallation().analyst());
+    Installation installation = loadInstallation();
+    SearchResult result = search(installation.analyst());
     Terminal terminal = context.terminal(json);
+    String page =
+        installation.console().map(URI::toString).orElse("") + "?page=delivery&org=" + org;
+    for (SearchResult.Subject subject : result.subjects()) {
+      String filter = subject.kind() + "=" + URLEncoder.encode(subject.name(), UTF_8);
+      terminal.printLine("%s %s: %s&%s".formatted(subject.kind(), subject.name(), page, filter));
+    }
     if (result.changes().isEmpty()) {
       printOtherMatches(result, terminal);
     }
@@ -91,7 +103,8 @@ public final class WhereCommand extends InstallationCommand {
         KnownNames.validate("org", org, names.organisations());
       }
       PanelFilter filter = PanelFilter.parse(Map.of("org", org, "tz", tz), names, now);
-      return Search.find(clickhouse, filter.org(), String.join(" ", words), filter.zone(), now);
+      org = filter.org();
+      return Search.find(clickhouse, org, String.join(" ", words), filter.zone(), now);
     } catch (ParameterException e) {
       throw HooklineException.error(("--" + e.getMessage()).replaceFirst("^--q ", "WHAT "), e);
     }

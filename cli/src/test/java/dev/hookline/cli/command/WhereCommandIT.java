@@ -94,6 +94,20 @@ class WhereCommandIT {
   }
 
   @Test
+  void aServiceComesFirstWithItsPage() {
+    assertThat(installation.output("where", "--org=umbrella", "ACME/shop"))
+        .matches("service acme/shop: \\S*\\?page=delivery&org=umbrella&service=acme%2Fshop\n");
+  }
+
+  @Test
+  void aQueryThatLacksAViewsParametersGetsTheCall() {
+    assertThat(installation.run("query", "SELECT * FROM v_review_queue").err())
+        .contains("SELECT * FROM v_review_queue()");
+    assertThat(installation.run("query", "SELECT * FROM v_dora(team = 'a')").err())
+        .contains("SELECT * FROM v_dora(org = 'acme', ");
+  }
+
+  @Test
   void aDeliveryIsOneLine() {
     assertThat(installation.output("where", "--org=acme", "1"))
         .matches("delivery of github ping, received at 20\\S+Z: Stored once\\..*\n");
@@ -124,7 +138,7 @@ class WhereCommandIT {
         McpClient.sync(transport).initializationTimeout(timeout).requestTimeout(timeout).build()) {
       assertThat(client.listTools().tools())
           .extracting(Tool::name)
-          .containsExactly("dora", "findings", "where");
+          .containsExactly("dora", "findings", "where", "services", "review-queue");
       CallToolResult misspelt = client.callTool(new CallToolRequest("dora", Map.of("teem", "a")));
       assertThat(misspelt.isError()).isTrue();
       assertThat(misspelt.content().toString()).contains("did you mean team?");

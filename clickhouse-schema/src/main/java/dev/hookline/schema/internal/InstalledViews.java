@@ -22,7 +22,7 @@ final class InstalledViews {
   static final String TEMPORARY = "__tmp_";
 
   private static final Pattern COMMENT =
-      Pattern.compile("Managed by hookline migrate: views/(\\w+)\\.sql, checksum \\w+");
+      Pattern.compile("Managed by hookline migrate: views/(\\w+)\\.sql, checksum \\w+.*");
 
   /**
    * A table or a view.
@@ -45,14 +45,14 @@ final class InstalledViews {
         .forEach(entry -> entries.put(entry.name(), entry));
   }
 
-  /** Returns the columns of each table, in their order. */
+  /** Returns the columns that a star selects from each table, in their order. */
   static Map<String, List<View.Column>> columns(MigrationClient client) {
     record Row(String table, String name, String type, String comment) {}
     Sql allColumns =
         Sql.of(
             """
             SELECT table, name, type, comment FROM system.columns
-            WHERE database = {database:String} ORDER BY table, position""");
+            WHERE database = {database:String} AND default_kind <> 'MATERIALIZED' ORDER BY table, position""");
     Map<String, List<View.Column>> columns = new HashMap<>();
     for (Row row : client.query(allColumns, Row.class, "listing the columns")) {
       View.Column column = new View.Column(row.name(), row.type(), row.comment());
@@ -62,7 +62,8 @@ final class InstalledViews {
   }
 
   static String comment(View view, String checksum) {
-    return "Managed by hookline migrate: " + view.path() + ", checksum " + checksum;
+    String usage = view.example().isEmpty() ? "" : ". Call it as " + view.example();
+    return "Managed by hookline migrate: " + view.path() + ", checksum " + checksum + usage;
   }
 
   boolean exists(String name) {

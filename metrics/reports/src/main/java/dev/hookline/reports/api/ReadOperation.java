@@ -9,6 +9,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.Panels;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +28,21 @@ import java.util.Map;
 public enum ReadOperation {
   DORA,
   FINDINGS,
-  WHERE;
+  WHERE,
+  SERVICES,
+  REVIEW_QUEUE;
+
+  private static final String SERVICE_LIST =
+      """
+      SELECT count() OVER () AS total, service AS name, arraySort(groupUniqArrayIf(team, team <> '')) AS teams,
+        arraySort(groupUniqArrayIf(repo_name, repo_name <> '')) AS repositories, max(at) AS last_deployed_at
+      FROM (
+        SELECT service, team, if(source = 'jira', '', repo_name) AS repo_name, NULL AS at FROM v_services WHERE org = {org:String}
+        UNION ALL
+        SELECT service, '', '', if(counted, succeeded_at, NULL) FROM v_deployments WHERE org = {org:String} AND service <> '')
+      GROUP BY service HAVING {team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String})
+      ORDER BY name LIMIT 1000
+      """;
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final JsonNode OPEN_API = loadOpenApi();
@@ -37,7 +54,7 @@ public enum ReadOperation {
 
   /** Returns its name, such as {@code dora}. */
   public String id() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /** Returns its path on the console. */
@@ -83,6 +100,8 @@ public enum ReadOperation {
         switch (this) {
           case DORA -> DoraAnswer.read(clickhouse, filter);
           case FINDINGS -> FindingsAnswer.read(clickhouse, org, filter.service(), filter.team());
+          case SERVICES -> services(clickhouse, filter);
+          case REVIEW_QUEUE -> reviewQueue(clickhouse, filter);
           case WHERE ->
               JSON.valueToTree(
                   Search.find(
@@ -91,6 +110,22 @@ public enum ReadOperation {
     ArrayNode warnings = answer.withArrayProperty("warnings");
     facts.warnings(/* withErrors= */ false).forEach(warnings::add);
     return answer.put("org", org);
+  }
+
+  private static ObjectNode services(ClickHouseClient clickhouse, PanelFilter filter) {
+    ArrayNode rows = JSON.createArrayNode();
+    clickhouse.forEachRow(filter.bind(SERVICE_LIST), rows::add);
+    long total = rows.at("/0/total").asLong();
+    rows.forEach(row -> ((ObjectNode) row).remove("total"));
+    return JSON.createObjectNode().put("total", total).set("services", rows);
+  }
+
+  private static ObjectNode reviewQueue(ClickHouseClient clickhouse, PanelFilter filter) {
+    PanelReader reader = new PanelReader(clickhouse, PeopleVisibility.HIDDEN);
+    JsonNode table = reader.panel(Panels.all().get("waiting-for-review"), filter).toJson();
+    table.get("rows").forEach(row -> ((ObjectNode) row).remove("link"));
+    ObjectNode answer = JSON.createObjectNode().set("pull_requests", table.get("rows"));
+    return answer.set("warnings", table.get("notes"));
   }
 
   private JsonNode definition() {

@@ -96,11 +96,7 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Returns the teams that have members or own a service, and "no team" if there is any team. */
   public Set<String> teams(String org) {
-    Set<String> teams = teamsWithMembers(org);
-    teams.addAll(
-        names(
-            Sql.of("SELECT DISTINCT team FROM v_services WHERE org = {org:String} AND team <> ''")
-                .bind("org", org)));
+    Set<String> teams = subjects(org, "team");
     if (!teams.isEmpty()) {
       teams.add(PanelFilter.NO_TEAM);
     }
@@ -116,12 +112,13 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Returns the services that have a repository, a Jira project or a deployment. */
   public Set<String> services(String org) {
+    return subjects(org, "service");
+  }
+
+  private Set<String> subjects(String org, String kind) {
     String query =
-        """
-        SELECT DISTINCT service FROM v_deployments WHERE org = {org:String} AND service <> ''
-        UNION DISTINCT SELECT service FROM v_services WHERE org = {org:String}
-        """;
-    return names(Sql.of(query).bind("org", org));
+        "SELECT name FROM internal_subjects WHERE org = {org:String} AND kind = {kind:String}";
+    return names(Sql.of(query).bind("org", org).bind("kind", kind));
   }
 
   /** Returns each account by login and by id, such as {@code github:ada} and {@code github:7}. */

@@ -141,7 +141,7 @@ public final class Warnings {
     }
     if (row.number("unmatched_incidents") > 0) {
       String text =
-          "%s of the organisation failed no deployment, because no single service fits."
+          "%s of the organisation cannot fail a deployment, because the affected service is not known."
               .formatted(Cell.count(row.number("unmatched_incidents"), "incident"));
       warnings.add(new Warning("Change failure rate and recovery time", text, "incidents"));
     }

@@ -32,6 +32,14 @@ public final class Search {
       ORDER BY ALL LIMIT 50
       """;
 
+  private static final String SUBJECTS =
+      """
+      SELECT kind, name FROM internal_subjects
+      WHERE org = {org:String} AND (positionCaseInsensitiveUTF8(name, {text:String}) > 0
+        OR lowerUTF8(concat(kind, ' ', name)) = lowerUTF8({text:String}))
+      ORDER BY length(name), name, kind LIMIT 51
+      """;
+
   private static final String UNKNOWN_DELIVERY =
       " If this is the id of a delivery, it may still be on its way, or the gateway refused it:"
           + " see the page Pipeline. A duplicate is listed only under the ids of its first delivery.";
@@ -57,7 +65,8 @@ public final class Search {
   /**
    * Finds the objects that match a text. An unknown organisation has no matches.
    *
-   * @param text an issue key, a pull request, a commit, a URL of these, an id, or words of a title
+   * @param text a service, a team, an issue key, a pull request, a commit, a URL of these, an id,
+   *     or words of a title
    * @param zone for the times in summaries
    * @param now the current time, used to measure unfinished waits
    * @throws dev.hookline.reports.panel.ParameterException if the text is empty or too long
@@ -69,10 +78,12 @@ public final class Search {
   }
 
   private SearchResult run(ZoneId zone, Instant now) {
+    Sql subjectsQuery = Sql.of(SUBJECTS).bind("org", org).bind("text", query.text());
     var deliveries = AsyncQuery.start(this::deliveries);
     if (query.isOnlyAnId() && !deliveries.get().isEmpty()) {
       query.conditions().clear(); // spares the scans of all titles and commits
     }
+    var subjects = AsyncQuery.start(() -> ResultRow.query(clickhouse, subjectsQuery));
     var commits = AsyncQuery.start(() -> matches(SearchTarget.DIRECT_COMMITS));
     var issues = AsyncQuery.start(this::issues);
     var deployments = AsyncQuery.start(() -> matches(SearchTarget.DEPLOYMENTS));
@@ -84,13 +95,20 @@ public final class Search {
     List<ChangeStatus> statuses =
         new ChangeStatusReader(clickhouse, org).read(changes.stream().limit(MAX_RESULTS).toList());
     List<List<ResultRow>> lists =
-        List.of(changes, issues.get(), deployments.get(), incidents.get(), deliveries.get());
+        List.of(
+            subjects.get(),
+            changes,
+            issues.get(),
+            deployments.get(),
+            incidents.get(),
+            deliveries.get());
     return new SearchResult(
         query.text(),
         lists.stream().anyMatch(rows -> rows.size() > MAX_RESULTS),
         changes.isEmpty()
             ? whyNoChange(issues.get(), lists.stream().allMatch(List::isEmpty))
             : null,
+        convert(subjects.get(), SearchResult.Subject.class),
         convert(issues.get(), SearchResult.Issue.class),
         statuses.stream().map(status -> new ChangeSummary(status, zone).toResult(now)).toList(),
         convert(deployments.get(), SearchResult.Deployment.class),
@@ -110,7 +128,7 @@ public final class Search {
         query.issueKey() != null
             ? "No issue %s is known in %s, and no pull request or commit names it."
                 .formatted(query.issueKey(), org)
-            : "Nothing in %s matches. Search for an issue key, a pull request such as shop#12, 7 or more digits of a commit, words of a title, or the id of a delivery."
+            : "Nothing in %s matches. Search for a service, a team, an issue key, a pull request such as shop#12, 7 or more digits of a commit, words of a title, or the id of a delivery."
                 .formatted(org);
     return query.mayBeId() ? message + UNKNOWN_DELIVERY : message;
   }

@@ -72,7 +72,7 @@ record SearchQuery(
     String text = SPACE.matcher(input).replaceAll(" ").strip();
     if (text.isEmpty() || text.length() > MAX_LENGTH) {
       throw new ParameterException(
-          "q must have 1 to %d characters, not %d; give an issue key, a pull request, a commit, an id or words of a title"
+          "q must have 1 to %d characters, not %d; give a service, a team, an issue key, a pull request, a commit, an id or words of a title"
               .formatted(MAX_LENGTH, text.length()));
     }
     Matcher jira = JIRA_URL.matcher(text);

@@ -19,11 +19,15 @@ public record SearchResult(
     String query,
     boolean truncated,
     @Nullable String message,
+    List<Subject> subjects,
     List<Issue> issues,
     List<Change> changes,
     List<Deployment> deployments,
     List<Incident> incidents,
     List<Delivery> deliveries) {
+
+  /** A service or a team, as its kind says. The kind is also the name of its filter. */
+  public record Subject(String kind, String name) {}
 
   /** An issue, with a key such as SHOP-12 or acme/shop#12. */
   @JsonNaming(SnakeCaseStrategy.class)
@@ -40,7 +44,7 @@ public record SearchResult(
    *     certain
    * @param probablyLive whether the state live rests on that guess too
    * @param revertedBy the key of its revert; null if there is none
-   * @param longestWait null if no part of its lead time is known
+   * @param longestWait null if it has not waited
    */
   @JsonNaming(SnakeCaseStrategy.class)
   public record Change(
@@ -110,6 +114,7 @@ public record SearchResult(
 
   /** Returns whether nothing matches. */
   public boolean foundNothing() {
-    return Stream.of(issues, changes, deployments, incidents, deliveries).allMatch(List::isEmpty);
+    return Stream.of(subjects, issues, changes, deployments, incidents, deliveries)
+        .allMatch(List::isEmpty);
   }
 }

@@ -73,7 +73,7 @@ public final class AlertWords {
         "alert-environments",
         "Environments of alerts",
         about,
-        words(environments, new EnvironmentWords(source)::edit),
+        words(environments, new EnvironmentWords(source)::edits),
         rows);
   }
 
@@ -131,14 +131,13 @@ public final class AlertWords {
   }
 
   private static List<Word> words(
-      Map<Value, Long> values, BiFunction<String, Boolean, CatalogEdit> edit) {
+      Map<Value, Long> values, BiFunction<String, Boolean, List<CatalogEdit>> edit) {
     List<Word> words = new ArrayList<>();
     for (Value value : values.keySet().stream().filter(named -> !named.name().isEmpty()).toList()) {
-      CatalogEdit opposite = edit.apply(value.name(), !value.counts());
-      List<CatalogEdit> edits =
-          value.isDoubtful()
-              ? List.of(opposite, edit.apply(value.name(), value.counts()))
-              : List.of(opposite);
+      List<CatalogEdit> edits = new ArrayList<>(edit.apply(value.name(), !value.counts()));
+      if (value.isDoubtful()) {
+        edits.addAll(edit.apply(value.name(), value.counts()));
+      }
       String text = value.counts() ? "Excludes no alert." : "Its alerts join no incident.";
       Meaning meaning = new Meaning(text, value.decidedBy(), value.isDoubtful());
       words.add(Word.of(value.name(), values.get(value), "alert", meaning, edits));
@@ -146,8 +145,8 @@ public final class AlertWords {
     return words;
   }
 
-  private CatalogEdit edit(String key, String pattern, boolean counts) {
+  private List<CatalogEdit> edit(String key, String pattern, boolean counts) {
     String effect = counts ? "Count it as an incident" : "Mark it as no incident";
-    return source.editor().prepend(effect, "incidents", key, pattern);
+    return List.of(source.editor().prepend(effect, "incidents", key, pattern));
   }
 }

@@ -89,14 +89,6 @@ record CatalogEditor(CatalogDocument applied) {
         "Stop counting it", "Under 'deployments' in your catalog, remove or narrow:", items(rules));
   }
 
-  /** Quotes the entry of a service that gives a word its meaning. */
-  CatalogEdit changeService(String effect, String service) {
-    return new CatalogEdit(
-        effect,
-        "Under 'services' in your catalog, change this entry:",
-        "  " + YamlText.of(service) + ": " + YamlText.of(service(service)));
-  }
-
   /** Returns a copy of the entry of a service, which is empty if the catalog has none. */
   ObjectNode service(String name) {
     return applied.json().path("services").get(name) instanceof ObjectNode entry

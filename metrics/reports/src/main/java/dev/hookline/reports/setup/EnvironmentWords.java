@@ -3,6 +3,7 @@ package dev.hookline.reports.setup;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.setup.Word.Meaning;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -39,7 +40,8 @@ record EnvironmentWords(WordSource source) {
     DecidedBy decidedBy = DecidedBy.valueOf(row.text("decided_by").toUpperCase(Locale.ROOT));
     if (decidedBy == DecidedBy.NOBODY) {
       String meaning = "Does not count, because nothing says whether it is production.";
-      List<CatalogEdit> edits = List.of(include(name), exclude(name));
+      List<CatalogEdit> edits = new ArrayList<>(edits(name, /* isProduction= */ true));
+      edits.addAll(edits(name, /* isProduction= */ false));
       return Word.of(name, count, "deployment", new Meaning(meaning, decidedBy, true), edits);
     }
     boolean isProduction = row.isTrue("production");
@@ -48,26 +50,17 @@ record EnvironmentWords(WordSource source) {
         count,
         "deployment",
         new Meaning(isProduction ? "Production." : "Not production.", decidedBy, false),
-        List.of(edit(name, !isProduction)));
+        edits(name, !isProduction));
   }
 
-  CatalogEdit edit(String name, boolean isProduction) {
-    return isProduction ? include(name) : exclude(name);
-  }
-
-  private CatalogEdit include(String name) {
-    String pattern = CatalogEditor.pattern(name, /* includes= */ true);
-    return source.editor().prepend("Count it as production", "production", pattern);
-  }
-
-  /** An environment that a service names is production, whatever the list says. */
-  private CatalogEdit exclude(String name) {
-    String effect = "Mark it as not production";
-    String pattern = CatalogEditor.pattern(name, /* includes= */ false);
-    return source.catalog().services().stream()
-        .filter(service -> service.environment().equalsIgnoreCase(name))
-        .findFirst()
-        .map(service -> source.editor().changeService(effect, service.name()))
-        .orElseGet(() -> source.editor().prepend(effect, "production", pattern));
+  /** An environment that a service names is production, whatever the list says. It has no edit. */
+  List<CatalogEdit> edits(String name, boolean isProduction) {
+    if (source.catalog().services().stream()
+        .anyMatch(service -> service.environment().equalsIgnoreCase(name))) {
+      return List.of();
+    }
+    String effect = isProduction ? "Count it as production" : "Mark it as not production";
+    String pattern = CatalogEditor.pattern(name, isProduction);
+    return List.of(source.editor().prepend(effect, "production", pattern));
   }
 }

@@ -81,6 +81,10 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
     if (!row.text("problem").isEmpty()) {
       String advice =
           row.text("kind").equals("repository") ? " Label each issue with its service's name." : "";
+      if (!listedServices(row).isEmpty()) {
+        advice +=
+            " Check these services in the catalog: " + String.join(", ", listedServices(row)) + ".";
+      }
       return new Meaning(
           "Fails no deployment: " + row.text("problem") + "." + advice, DecidedBy.NOBODY, true);
     }
@@ -122,13 +126,7 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
           .map(label -> takeServiceFrom(label.text("name")))
           .toList();
     }
-    List<String> listed = listedServices(row);
-    if (!listed.isEmpty()) {
-      return listed.stream()
-          .map(service -> source.editor().changeService("Stop assigning it to " + service, service))
-          .toList();
-    }
-    if (row.text("kind").equals("repository")) {
+    if (!listedServices(row).isEmpty() || row.text("kind").equals("repository")) {
       return List.of();
     }
     boolean isProject = row.text("kind").equals("project");

@@ -8,6 +8,7 @@ import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Status;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The page of a pull request or a direct commit: is it live, and where did it wait longest? */
 record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility people) {
@@ -42,8 +43,8 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
     return status.isProbablyLive() ? new Status("Probably live", "") : state.tag();
   }
 
-  private static String waitClause(Wait longest) {
-    if (longest.seconds() == 0) {
+  private static String waitClause(@Nullable Wait longest) {
+    if (longest == null) {
       return "";
     }
     String working = longest.workingTime().isEmpty() ? "" : " (" + longest.workingTime() + ")";

@@ -7,6 +7,7 @@ import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TimelineBuilder.Period;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The timeline of a change, from its tickets to its failures and its revert. */
 final class ChangeTimeline {
@@ -22,7 +23,7 @@ final class ChangeTimeline {
     this.timeline = new TimelineBuilder(wording);
   }
 
-  TimelineBuilder.Drawing draw(List<Wait> waits, Wait longest) {
+  TimelineBuilder.Drawing draw(List<Wait> waits, @Nullable Wait longest) {
     records.tickets().forEach(this::addTicket);
     addOpening();
     waits.stream().filter(wait -> !wait.isDeployment()).forEach(wait -> addWait(wait, longest));
@@ -46,15 +47,13 @@ final class ChangeTimeline {
     for (ResultRow ticket : records.tickets()) {
       timeline.addStep(ticket.timeOrNull("resolved_at"), "", ticketStep(ticket, "resolved"));
     }
-    if (records.tickets().stream()
-        .anyMatch(
-            ticket ->
-                Wording.seconds(ticket.time("created_at"), status.startedAt())
-                    > longest.seconds())) {
+    if (longest != null
+        && records.tickets().stream()
+            .anyMatch(
+                ticket ->
+                    Wording.seconds(ticket.time("created_at"), status.startedAt())
+                        > longest.seconds())) {
       timeline.addNote("The ticket's time is longer still, but the lead time starts with coding.");
-    }
-    if (waits.stream().anyMatch(wait -> wait.seconds() > longest.seconds())) {
-      timeline.addNote("The bars show calendar time. The longest wait has the most working time.");
     }
     addWarnings(waits);
     return timeline.draw();
@@ -110,7 +109,7 @@ final class ChangeTimeline {
     }
   }
 
-  private void addWait(Wait wait, Wait longest) {
+  private void addWait(Wait wait, @Nullable Wait longest) {
     timeline.focusOn(wait.from());
     timeline.focusOn(wait.to());
     Label label = wait.label();
@@ -119,7 +118,7 @@ final class ChangeTimeline {
         wait.kind(),
         new Label(label.text(), label.detail() + working, label.link()),
         Numbers.duration((double) wait.seconds()) + (wait.to() == null ? " so far" : ""),
-        wait.equals(longest) && wait.seconds() > 0,
+        wait.equals(longest),
         List.of(timeline.period(wait.from(), wait.to())));
   }
 

@@ -18,10 +18,11 @@ final class ChangeWaits {
   /**
    * One wait.
    *
-   * @param phrase completes "it waited longest"
+   * @param phrase completes "it waited longest"; empty for coding, which is no wait
    * @param to null while the wait has not ended
    * @param seconds as in the lead time, where time as a draft is coding
-   * @param workingSeconds the part within the working hours; for a direct commit, all seconds
+   * @param workingSeconds the part within the working hours; all seconds for coding or a direct
+   *     commit
    */
   record Wait(
       String kind,
@@ -57,7 +58,7 @@ final class ChangeWaits {
     if (status.pullRequest().exists()) {
       builder.addPullRequest(status.pullRequest());
     } else {
-      builder.add("coding", new Label("Coding", "written → pushed"), "in coding", status.endedAt());
+      builder.add("coding", new Label("Coding", "written → pushed"), "", status.endedAt());
     }
     if (status.change().exists()) {
       builder.addDeployments(status.change().time("merged_at"));
@@ -65,10 +66,14 @@ final class ChangeWaits {
     return builder.waits;
   }
 
-  /** Compares working time, so that a weekend does not decide. */
-  static Wait longest(List<Wait> waits) {
-    return Collections.max(
-        waits, Comparator.comparingLong(Wait::workingSeconds).thenComparingLong(Wait::seconds));
+  /**
+   * Returns the longest bar of the timeline that is not coding; null if the change never waited.
+   */
+  static @Nullable Wait longest(List<Wait> waits) {
+    return waits.stream()
+        .filter(wait -> !wait.kind().equals("coding") && wait.seconds() > 0)
+        .max(Comparator.comparingLong(Wait::seconds))
+        .orElse(null);
   }
 
   private void addPullRequest(ResultRow pullRequest) {
@@ -82,10 +87,10 @@ final class ChangeWaits {
             ? "first commit"
             : "opened";
     if (ready == null) {
-      add("coding", new Label("Coding", first + " → " + last), "in coding", end);
+      add("coding", new Label("Coding", first + " → " + last), "", end);
       return;
     }
-    add("coding", new Label("Coding", first + " → ready"), "in coding", ready);
+    add("coding", new Label("Coding", first + " → ready"), "", ready);
     if (reviewed != null) {
       add(
           "pickup",
@@ -96,7 +101,7 @@ final class ChangeWaits {
     if (end == null && pullRequest.isTrue("draft")) {
       String since = reviewed == null ? "ready" : "first review";
       Label label = new Label("Review, then a draft again", since + " → now");
-      add("coding", label, "in review and as a draft", null);
+      add("coding", label, "", null);
     } else if (reviewed == null) {
       String phrase =
           last.equals("merged") ? "for the merge, without a review" : "for the first review";
@@ -117,9 +122,8 @@ final class ChangeWaits {
         to != null && status.row().has(kind + "_seconds")
             ? status.row().number(kind + "_seconds")
             : Wording.seconds(previousEnd, Objects.requireNonNullElse(to, now));
-    waits.add(
-        new Wait(
-            kind, label, phrase, previousEnd, to, seconds, workingSeconds(kind, previousEnd, to)));
+    long working = kind.equals("coding") ? seconds : workingSeconds(kind, previousEnd, to);
+    waits.add(new Wait(kind, label, phrase, previousEnd, to, seconds, working));
     previousEnd = to == null ? previousEnd : to;
   }
 
@@ -138,12 +142,6 @@ final class ChangeWaits {
             row.number("work_days"),
             row.number("work_start_seconds"),
             row.number("work_day_seconds"));
-    if (to != null && kind.equals("coding") && row.has("pickup_working_seconds")) {
-      // As in the lead time, coding is all time in which the pull request was not ready.
-      long ready = row.number("pickup_working_seconds") + row.number("review_working_seconds");
-      return Math.max(
-          0, hours.secondsBetween(from, row.time("merged_at", "first_review_at")) - ready);
-    }
     return hours.secondsBetween(from, until);
   }
 

@@ -6,9 +6,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a change waited longest, in working time. The page of the change marks the same wait.
+ * Where a change waited longest, in calendar time. The page of the change marks the same wait.
  *
- * @param part coding, pickup, review or deploy
+ * @param part pickup, review or deploy; coding is no wait
  * @param label completes "it waited longest", such as "for the first review"
  * @param seconds its calendar time
  * @param workingTime such as "27 working min"; empty if all of the wait is working time
@@ -21,9 +21,9 @@ public record LongestWait(
   /** Returns null if no wait is known. A wait that has not ended is measured until now. */
   public static @Nullable LongestWait of(ChangeStatus status, Instant now) {
     ChangeWaits.Wait wait = ChangeWaits.longest(ChangeWaits.of(status, now));
-    String label = wait.isDeployment() ? "for the deployment" : wait.phrase();
-    return wait.seconds() > 0
-        ? new LongestWait(wait.kind(), label, wait.seconds(), wait.workingTime(), wait.to() == null)
-        : null;
+    return wait == null
+        ? null
+        : new LongestWait(
+            wait.kind(), wait.phrase(), wait.seconds(), wait.workingTime(), wait.to() == null);
   }
 }

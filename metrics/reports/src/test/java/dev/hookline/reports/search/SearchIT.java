@@ -181,15 +181,32 @@ class SearchIT {
         .containsExactly(
             new LongestWait("pickup", "for the first review", 3_600, "", false),
             new LongestWait("pickup", "for the first review", 10 * 3_600, "", true),
-            new LongestWait("deploy", "for the deployment", 11 * 3_600, "", true),
-            new LongestWait("deploy", "for the deployment", 3 * 3_600, "", false),
+            new LongestWait("deploy", "for the deployment of acme/shop", 11 * 3_600, "", true),
+            new LongestWait("deploy", "for the deployment of acme/shop", 3 * 3_600, "", false),
             new LongestWait("pickup", "for the first review", 48 * 3_600, "", false));
   }
 
   @Test
-  void aWeekendDoesNotDecideTheLongestWait() {
+  void theLongestWaitIsInCalendarTimeAndNamesItsWorkingTime() {
     assertThat(onlyChange("parcel labels").longestWait())
-        .isEqualTo(new LongestWait("coding", "in coding", 5 * 3_600, "", false));
+        .isEqualTo(
+            new LongestWait("pickup", "for the first review", 50 * 3_600, "2 working h", false));
+  }
+
+  @Test
+  void aServiceOrATeamIsFoundByAPartOfItsNameInAnyCase() {
+    String insert =
+        """
+        INSERT INTO fact_services (org, service, team, row_id)
+        VALUES ('acme', 'ledger-api', 'Ökonomie', 1), ('acme', 'ledger', '', 2), ('other', 'ledgers', '', 3)""";
+    database.writer().text(insert, "TSV");
+
+    assertThat(find("LEDGER").subjects())
+        .extracting(SearchResult.Subject::name)
+        .containsExactly("ledger", "ledger-api");
+    assertThat(find("team ökonomie").subjects())
+        .containsExactly(new SearchResult.Subject("team", "Ökonomie"));
+    assertThat(find("ledger").message()).isNull();
   }
 
   @Test

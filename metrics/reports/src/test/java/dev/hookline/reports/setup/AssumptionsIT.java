@@ -204,6 +204,22 @@ class AssumptionsIT {
         .endsWith("labels: [incident, \"!postmortem\"]");
   }
 
+  @Test
+  @Order(7)
+  void noEditRepeatsAnEntryOfTheCatalog() throws IOException {
+    String services =
+        """
+        shop: {repository: acme/shop, environment: blue, aliases: [Storefront]}
+        """;
+    catalog.set("services", YAML.readTree(services));
+    applyCatalog();
+
+    assertThat(words(read(PeopleVisibility.VISIBLE)))
+        .filteredOn(word -> List.of("blue", "Storefront").contains(word.name()))
+        .hasSize(2)
+        .allSatisfy(word -> assertThat(word.edits()).isEmpty());
+  }
+
   /** Each of four deployments is followed by an alert. The last alert gets no resolve. */
   @Test
   void theEditsForAlertsCorrectWhichDeploymentsFailed() throws IOException {
@@ -227,7 +243,7 @@ class AssumptionsIT {
         "SELECT deployment_id FROM v_deployments WHERE org = 'k8s' AND failed ORDER BY 1";
     assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("1", "2", "4");
     assertThat(warnings("dora", filter))
-        .anyMatch(text -> text.contains("no single service fits"))
+        .anyMatch(text -> text.contains("the affected service is not known"))
         .anyMatch(text -> text.startsWith("1 alert had the environment “blue”"))
         .anyMatch(text -> text.startsWith("1 alert had the name “DeadMansSwitch”"))
         .anyMatch(text -> text.startsWith("1 incident from alerts got no resolve"))
@@ -246,7 +262,7 @@ class AssumptionsIT {
 
     assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("3", "4");
     assertThat(warnings("dora", filter))
-        .noneMatch(text -> text.matches(".*(classifies|no single service).*"));
+        .noneMatch(text -> text.matches(".*(classifies|affected service).*"));
   }
 
   /** Each account is active for some hours from a UTC hour, on Sunday to Thursday. */

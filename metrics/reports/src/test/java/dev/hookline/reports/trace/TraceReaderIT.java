@@ -8,6 +8,7 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.reports.correction.CorrectionCheck;
+import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -29,6 +30,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -234,6 +236,34 @@ class TraceReaderIT {
           .extracting(lane -> lane.value().replace(" so far", ""))
           .containsExactly(Numbers.duration((double) change.longestWait().seconds()));
     }
+  }
+
+  @Test
+  void codingIsNoWait() {
+    assertThat(pages.get(1).answer()).endsWith("longest for the deployment of cart, 40 min.");
+  }
+
+  @Test
+  void theViewOfEachServicesChangesGivesTheLeadTimeOfThePage() {
+    String median =
+        """
+        SELECT quantileExactInclusive(0.5)(lead_seconds) AS median FROM v_service_changes
+        WHERE org = {org:String} AND service = {service:String} AND counted
+          AND deployed_at >= {from:DateTime64(3, 'UTC')} AND deployed_at < {to:DateTime64(3, 'UTC')}
+        """;
+    List<Double> medians = new ArrayList<>();
+    for (String service : List.of("cart", "web")) {
+      Map<String, String> parameters = Map.of("org", TraceHistory.ORG, "service", service);
+      PanelFilter filter = PanelFilter.parse(parameters, new KnownNames(analyst), now);
+      JsonNode page =
+          new PanelReader(analyst, PeopleVisibility.HIDDEN)
+              .panel(Panels.all().get("dora"), filter)
+              .toJson();
+      double fromView = analyst.query(filter.bind(median)).at("/data/0/median").asDouble();
+      assertThat(fromView).isPositive().isEqualTo(page.at("/rows/1/value").asDouble());
+      medians.add(fromView);
+    }
+    assertThat(medians).doesNotHaveDuplicates();
   }
 
   @Test
