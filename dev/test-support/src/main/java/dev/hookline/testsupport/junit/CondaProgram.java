@@ -51,10 +51,7 @@ public record CondaProgram(String name, String condaPackage, String version) {
             "--override-channels",
             "--channel=conda-forge",
             condaPackage + "=" + version);
-    CommandOutput output = CommandOutput.of(work, INSTALL_TIMEOUT, command);
-    if (output.exitCode() != 0) {
-      throw new StandaloneException("micromamba failed: " + output.text());
-    }
+    CommandOutput.check(work, INSTALL_TIMEOUT, command);
     return prefix.resolve("bin");
   }
 }

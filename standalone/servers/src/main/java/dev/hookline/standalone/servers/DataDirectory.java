@@ -109,7 +109,7 @@ public record DataDirectory(Path root) {
         PrivateFile.write(portsFile(), text.toString());
         return freePort;
       } catch (IOException e) {
-        throw new UncheckedIOException("cannot read or write the ports in " + root, e);
+        throw new UncheckedIOException("cannot write the ports in " + root, e);
       }
     }
   }
@@ -121,22 +121,20 @@ public record DataDirectory(Path root) {
    */
   public void requireStoredPortFree(String key) {
     synchronized (PORTS_FILE_LOCK) {
-      try {
-        String stored = readPorts().getProperty(key);
-        if (stored != null) {
-          LoopbackPort.requireFree(Integer.parseInt(stored), key);
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException("cannot read " + portsFile(), e);
+      String stored = readPorts().getProperty(key);
+      if (stored != null) {
+        LoopbackPort.requireFree(Integer.parseInt(stored), key);
       }
     }
   }
 
-  private Properties readPorts() throws IOException {
+  private Properties readPorts() {
     Properties ports = new Properties();
     if (Files.exists(portsFile())) {
       try (Reader in = Files.newBufferedReader(portsFile())) {
         ports.load(in);
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read " + portsFile(), e);
       }
     }
     return ports;

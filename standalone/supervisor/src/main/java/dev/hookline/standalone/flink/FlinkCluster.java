@@ -48,16 +48,15 @@ public final class FlinkCluster extends ProcessGroup {
             "parallelism",
             options.job.parallelism(),
             "taskHeapMib",
-            Builder.TASK_HEAP_MIB,
+            TaskManager.TASK_HEAP_MIB,
             "heartbeatIntervalMs",
             heartbeatInterval.toMillis(),
             "heartbeatTimeoutMs",
             heartbeatInterval.plus(options.heartbeatTimeout).toMillis());
     this.jobManager = new JobManager(files, url, rest);
-    int heap = Builder.TASK_HEAP_MIB + Builder.FRAMEWORK_HEAP_MIB;
     this.taskManagers =
         IntStream.rangeClosed(1, options.taskManagers)
-            .mapToObj(n -> new TaskManager(files, "tm-" + n, heap, url, rest, jobManager::isAlive))
+            .mapToObj(n -> new TaskManager(files, "tm-" + n, url, rest, jobManager::isAlive))
             .toList();
   }
 
@@ -135,8 +134,7 @@ public final class FlinkCluster extends ProcessGroup {
   }
 
   public static final class Builder {
-    private static final int FRAMEWORK_HEAP_MIB = 64;
-    private static final int TASK_HEAP_MIB = 256;
+
     private static final int SLOTS = 2;
 
     private final Path lib;

@@ -11,32 +11,33 @@ import org.jspecify.annotations.Nullable;
 
 /** A TaskManager whose resource id stays the same across restarts. */
 final class TaskManager extends ProcessService {
+  /** The heap of the tasks. Flink itself gets 64 MiB more. */
+  static final int TASK_HEAP_MIB = 256;
+
+  private static final int HEAP_MIB = TASK_HEAP_MIB + 64;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterFiles files;
   private final String id;
-  private final int heapMib;
+
   private final FlinkClient rest;
   private final BooleanSupplier jobManagerAlive;
   private volatile @Nullable Integer previousDataPort;
 
   /**
    * @param id the resource id
-   * @param heapMib the JVM's heap: the task heap and the 64 MiB of Flink's own
    * @param url the JobManager's address: a TaskManager has none for users
    * @param jobManagerAlive a start waits for the registration only while the JobManager is alive
    */
   TaskManager(
       ClusterFiles files,
       String id,
-      int heapMib,
       String url,
       FlinkClient rest,
       BooleanSupplier jobManagerAlive) {
     super("flink-" + id, url, files.log("flink-" + id));
     this.files = files;
     this.id = id;
-    this.heapMib = heapMib;
     this.rest = rest;
     this.jobManagerAlive = jobManagerAlive;
   }
@@ -48,8 +49,8 @@ final class TaskManager extends ProcessService {
     return files.startTaskManager(
         name(),
         List.of(
-            "-Xms" + heapMib + "m",
-            "-Xmx" + heapMib + "m",
+            "-Xms" + HEAP_MIB + "m",
+            "-Xmx" + HEAP_MIB + "m",
             "-XX:MaxDirectMemorySize=160m", // framework 64, task 64, network 32
             "-XX:MaxMetaspaceSize=128m",
             // A thread's cached buffer has the size of the largest body it has ever read.

@@ -45,6 +45,16 @@ public record CommandOutput(int exitCode, String text) {
     }
   }
 
+  /** Runs a command as {@link #of} does, and also throws if its exit code is not 0. */
+  public static void check(Path directory, Duration timeout, List<String> command) {
+    CommandOutput output = of(directory, timeout, command);
+    if (output.exitCode != 0) {
+      throw new StandaloneException(
+          "`%s` failed with exit code %d%n%s"
+              .formatted(String.join(" ", command), output.exitCode, output.text));
+    }
+  }
+
   /** Returns the last line, for an error message. */
   public String lastLine() {
     return text.isEmpty() ? "no output" : text.substring(text.lastIndexOf('\n') + 1);

@@ -93,7 +93,8 @@ public record NpmPackage(String name, String version, String integrity, String p
                 id() + ": the downloaded package does not have the checksum " + integrity);
           }
           progress.accept("Unpacking " + id() + " ...");
-          run(work, UNPACK_TIMEOUT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
+          CommandOutput.check(
+              work, UNPACK_TIMEOUT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
           return work.resolve("package");
         });
   }
@@ -105,11 +106,11 @@ public record NpmPackage(String name, String version, String integrity, String p
     List<String> pack =
         List.of(npm.toString(), "pack", id(), "--loglevel=error", "--ignore-scripts", cache);
     try {
-      run(work, DOWNLOAD_TIMEOUT, pack);
+      CommandOutput.check(work, DOWNLOAD_TIMEOUT, pack);
     } catch (StandaloneException e) {
       progress.accept("npm could not download " + id() + "; trying again ...");
       try {
-        run(work, DOWNLOAD_TIMEOUT, pack);
+        CommandOutput.check(work, DOWNLOAD_TIMEOUT, pack);
       } catch (StandaloneException secondFailure) {
         throw new StandaloneException(
             "cannot download %s: check the network and npm's settings, or copy the cache of another machine. %s"
@@ -122,16 +123,6 @@ public record NpmPackage(String name, String version, String integrity, String p
           .filter(file -> file.toString().endsWith(".tgz"))
           .findFirst()
           .orElseThrow(() -> new StandaloneException("npm pack created no package in " + work));
-    }
-  }
-
-  private static void run(Path work, Duration timeout, List<String> command) {
-    CommandOutput output = CommandOutput.of(work, timeout, command);
-    if (output.exitCode() != 0) {
-      throw new StandaloneException(
-          String.format(
-              "`%s` failed with exit code %d%n%s",
-              String.join(" ", command), output.exitCode(), output.text()));
     }
   }
 
