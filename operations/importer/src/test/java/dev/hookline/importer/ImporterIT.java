@@ -12,13 +12,14 @@ import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
-import dev.hookline.testsupport.junit.RecordingGateway;
+import dev.hookline.simulator.receiver.Receiver;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -295,17 +296,16 @@ class ImporterIT extends SmallOrganisation {
   void anEventIsRetriedUnchangedAfterA503ButNotAfterA401() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
     OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
-    try (RecordingGateway gateway = new RecordingGateway()) {
+    try (Receiver gateway = new Receiver()) {
       GatewaySender sender =
-          new GatewaySender(URI.create(gateway.address()), new Secret("s"), api, line -> {});
-      gateway.enqueueStatuses(503, 202, 401);
+          new GatewaySender(URI.create(gateway.url()), new Secret("s"), api, line -> {});
+      Iterator<Integer> statuses = List.of(503, 202, 401).iterator();
+      gateway.respondWith((request, response) -> statuses.next());
 
       sender.accept(delivery);
 
       assertThat(gateway.requests()).hasSize(2);
-      assertThat(gateway.requests().get(1))
-          .usingRecursiveComparison()
-          .isEqualTo(gateway.requests().get(0));
+      assertThat(gateway.requests().get(1)).isEqualTo(gateway.requests().get(0));
       assertThatThrownBy(() -> sender.accept(delivery)).hasMessageContaining("did not accept");
     }
   }

@@ -9,7 +9,6 @@ import dev.hookline.cli.installation.Installations;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.pagerduty.PagerDutyProvider;
-import dev.hookline.testsupport.junit.RecordingGateway;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,6 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.FaultyProxy;
-import dev.hookline.testsupport.tls.ServerCertificate;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

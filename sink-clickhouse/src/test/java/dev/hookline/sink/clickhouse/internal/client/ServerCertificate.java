@@ -1,6 +1,5 @@
-package dev.hookline.testsupport.tls;
+package dev.hookline.sink.clickhouse.internal.client;
 
-import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
@@ -21,10 +20,10 @@ import javax.net.ssl.SSLContext;
  * @param keyStore PKCS12 file with the key and the certificate
  * @param certificate PEM file with the certificate
  */
-public record ServerCertificate(Path keyStore, Path certificate) {
+record ServerCertificate(Path keyStore, Path certificate) {
 
   /** The password of the key store and of the key. It is not a secret. */
-  public static final String PASSWORD = "sesame-store";
+  static final String PASSWORD = "sesame-store";
 
   private static final String ALIAS = "server";
   private static final String TYPE = "PKCS12";
@@ -35,9 +34,9 @@ public record ServerCertificate(Path keyStore, Path certificate) {
    *
    * @param directory the files are written to a new subdirectory of it
    * @param alternativeNames in keytool's form, such as {@code dns:kafka,ip:127.0.0.1}
-   * @throws StandaloneException if keytool fails
+   * @throws dev.hookline.standalone.servers.StandaloneException if keytool fails
    */
-  public static ServerCertificate make(Path directory, String alternativeNames) {
+  static ServerCertificate make(Path directory, String alternativeNames) {
     try {
       Path subdirectory = Files.createTempDirectory(directory, "certificate");
       Path keyStore = subdirectory.resolve("key.p12");
@@ -60,7 +59,7 @@ public record ServerCertificate(Path keyStore, Path certificate) {
    *
    * @param port the port of a server without TLS on 127.0.0.1
    */
-  public FaultyProxy proxyTo(int port) throws IOException, GeneralSecurityException {
+  FaultyProxy proxyTo(int port) throws IOException, GeneralSecurityException {
     char[] password = PASSWORD.toCharArray();
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
@@ -79,9 +78,6 @@ public record ServerCertificate(Path keyStore, Path certificate) {
     }
     command.addAll(List.of("-alias", ALIAS, "-keystore", store.toString()));
     command.addAll(List.of("-storetype", TYPE, "-storepass", PASSWORD));
-    CommandOutput output = CommandOutput.of(store.getParent(), TIMEOUT, command);
-    if (output.exitCode() != 0) {
-      throw new StandaloneException("keytool: " + output.text());
-    }
+    CommandOutput.check(store.getParent(), TIMEOUT, command);
   }
 }

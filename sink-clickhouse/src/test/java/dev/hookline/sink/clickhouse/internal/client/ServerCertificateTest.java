@@ -1,4 +1,4 @@
-package dev.hookline.testsupport.tls;
+package dev.hookline.sink.clickhouse.internal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.hookline.testsupport.junit;
+package dev.hookline.simulator.command;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,20 +13,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records every request and responds with the next queued status, or else 202. */
-public final class RecordingGateway implements AutoCloseable {
+final class RecordingGateway implements AutoCloseable {
 
   private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final HttpServer server;
 
   /** A request; header names compare without case. */
-  public record Request(String path, Map<String, String> headers, byte[] body) {
-    public String header(String name) {
+  record Request(String path, Map<String, String> headers, byte[] body) {
+    String header(String name) {
       return headers.get(name);
     }
   }
 
-  public RecordingGateway() throws IOException {
+  RecordingGateway() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -47,15 +47,15 @@ public final class RecordingGateway implements AutoCloseable {
     server.start();
   }
 
-  public void enqueueStatuses(Integer... next) {
+  void enqueueStatuses(Integer... next) {
     statuses.addAll(List.of(next));
   }
 
-  public List<Request> requests() {
+  List<Request> requests() {
     return requests;
   }
 
-  public String address() {
+  String address() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
