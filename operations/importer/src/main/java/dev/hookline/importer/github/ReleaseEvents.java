@@ -12,10 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.host.GraphQl;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -59,14 +56,8 @@ final class ReleaseEvents {
         .noneMatch(rule -> rule.by() == Catalog.By.TAG || rule.by() == Catalog.By.RELEASE)) {
       return;
     }
-    Set<String> cursors = new HashSet<>();
     Stream<JsonNode> tags =
-        Stream.iterate(
-                page(repository, null),
-                Objects::nonNull,
-                page ->
-                    GraphQl.hasNext(page) ? page(repository, GraphQl.next(page, cursors)) : null)
-            .flatMap(page -> page.path("nodes").valueStream())
+        GraphQl.nodes(page(repository, null), cursor -> page(repository, cursor))
             .filter(tag -> commit(tag).has("committedDate"));
     // A lightweight tag has the time of its commit, which may be older than the last import. So
     // every tag that is read is emitted.

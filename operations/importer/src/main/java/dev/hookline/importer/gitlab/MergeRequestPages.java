@@ -5,6 +5,7 @@ import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.host.GraphQl;
 import dev.hookline.importer.host.PullRequestBranches;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,7 +86,7 @@ final class MergeRequestPages {
 
   private void emit(JsonNode listed, JsonNode details) {
     List<JsonNode> notes =
-        ProjectStep.nodes(details.path("notes"), cursor -> notesAfter(listed, cursor))
+        GraphQl.nodes(details.path("notes"), cursor -> notesAfter(listed, cursor))
             .sorted(Comparator.comparing(note -> time(note, "/createdAt")))
             .toList();
     MergeRequestEvents events = new MergeRequestEvents(project, listed, details);

@@ -13,10 +13,7 @@ import dev.hookline.importer.api.GitLabApi;
 import dev.hookline.importer.host.GraphQl;
 import dev.hookline.importer.host.RepositoryStep;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -97,20 +94,9 @@ record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEvents
 
   /** Streams the nodes of all pages of a query. */
   Stream<JsonNode> nodes(String operation, ObjectNode variables) {
-    return nodes(
+    return GraphQl.nodes(
         query(operation, failures -> variables),
         cursor -> query(operation, failures -> variables.put("cursor", cursor)));
-  }
-
-  /** Streams the nodes of a connection. Each further page is requested when it is needed. */
-  static Stream<JsonNode> nodes(JsonNode firstPage, Function<String, JsonNode> pageAfter) {
-    Set<String> cursors = new HashSet<>();
-    return Stream.iterate(
-            firstPage,
-            page -> page != null && page.isObject(),
-            page -> GraphQl.hasNext(page) ? pageAfter.apply(GraphQl.next(page, cursors)) : null)
-        .flatMap(page -> page.path("nodes").valueStream())
-        .filter(JsonNode::isObject);
   }
 
   /** Returns an object's numeric id. GraphQL writes it as in {@code gid://gitlab/User/7}. */

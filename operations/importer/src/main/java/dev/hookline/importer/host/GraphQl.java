@@ -10,7 +10,10 @@ import dev.hookline.importer.api.ApiException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What the GraphQL queries have in common. */
 public final class GraphQl {
@@ -33,6 +36,17 @@ public final class GraphQl {
   /** Returns an error's message in one line. */
   public static String message(JsonNode error) {
     return error.path("message").asText().replaceAll("\\p{Cntrl}", " ");
+  }
+
+  /** Streams the nodes of a connection. Each further page is requested when it is needed. */
+  public static Stream<JsonNode> nodes(JsonNode firstPage, Function<String, JsonNode> pageAfter) {
+    Set<String> cursors = new HashSet<>();
+    return Stream.iterate(
+            firstPage,
+            page -> page != null && page.isObject(),
+            page -> hasNext(page) ? pageAfter.apply(next(page, cursors)) : null)
+        .flatMap(page -> page.path("nodes").valueStream())
+        .filter(JsonNode::isObject);
   }
 
   /** Returns whether a connection has a further page. */
