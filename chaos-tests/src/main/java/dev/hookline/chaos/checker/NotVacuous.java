@@ -1,5 +1,6 @@
 package dev.hookline.chaos.checker;
 
+import dev.hookline.audit.ObjectFindings;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.SenderHistory;
@@ -24,7 +25,7 @@ public final class NotVacuous implements Checker {
     if (observed.tables().events().isEmpty()) {
       violations.add(violation("v_events", "has no row"));
     }
-    for (ObjectsAgree.Comparison comparison : observed.objects()) {
+    for (ObjectFindings comparison : observed.objects()) {
       if (comparison.objects() == 0) {
         violations.add(
             violation(comparison.table(), "has no object; ChaosWorkload must send some"));

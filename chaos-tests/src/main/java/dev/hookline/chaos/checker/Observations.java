@@ -1,5 +1,6 @@
 package dev.hookline.chaos.checker;
 
+import dev.hookline.audit.ObjectFindings;
 import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,10 +11,7 @@ import java.util.stream.Stream;
  * @param history already {@link DataLoss#weaken weakened} by the losses
  */
 public record Observations(
-    SenderHistory history,
-    Tables tables,
-    List<ObjectsAgree.Comparison> objects,
-    List<DataLoss> losses) {
+    SenderHistory history, Tables tables, List<ObjectFindings> objects, List<DataLoss> losses) {
 
   /** Creates observations without object tables and without a loss of data. */
   public Observations(SenderHistory history, Tables tables) {

@@ -36,8 +36,6 @@ interface FaultInjector {
     return Optional.empty();
   }
 
-  /** Returns whether the fault ends with {@link #inject}, so that its duration is ignored. */
-  default boolean isOneShot() {
-    return false;
-  }
+  /** A fault that ends with {@link #inject}, so that its duration is ignored. */
+  interface OneShot extends FaultInjector {}
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import redis.clients.jedis.Jedis;
 
 /** Deletes all keys in Redis. */
-record FlushRedisInjector(ChaosStack stack) implements FaultInjector {
+record FlushRedisInjector(ChaosStack stack) implements FaultInjector.OneShot {
 
   /** A script runs atomically, so no gateway adds a key between the counts. */
   private static final String FLUSH =
@@ -25,10 +25,5 @@ record FlushRedisInjector(ChaosStack stack) implements FaultInjector {
   @Override
   public void heal() {
     // The keys stay deleted.
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

@@ -8,7 +8,7 @@ import dev.hookline.testsupport.proxy.OneShotFault;
 import java.util.List;
 
 /** Cuts one insert of the job in the middle of its body, or drops the response to it. */
-final class InsertInjector implements FaultInjector {
+final class InsertInjector implements FaultInjector.OneShot {
 
   /** Events are listed twice, because only events are written exactly once. */
   private static final List<String> TABLES =
@@ -44,10 +44,5 @@ final class InsertInjector implements FaultInjector {
     if (armed != null) {
       armed.disarm();
     }
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

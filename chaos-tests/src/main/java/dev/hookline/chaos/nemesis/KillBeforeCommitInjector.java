@@ -13,7 +13,7 @@ import java.util.Optional;
  * Kills the active TaskManager between the completion of a checkpoint and its commit. The proxy
  * holds the inserts of events, which the job sends only after their checkpoint has completed.
  */
-final class KillBeforeCommitInjector implements FaultInjector {
+final class KillBeforeCommitInjector implements FaultInjector.OneShot {
 
   /** The sink's client times out after 20 s, so it may have abandoned an older request. */
   private static final Duration MAX_INSERT_AGE = Duration.ofSeconds(15);
@@ -93,10 +93,5 @@ final class KillBeforeCommitInjector implements FaultInjector {
       hold.release();
     }
     KillInjector.restartIfDead(taskManager);
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

@@ -24,7 +24,7 @@ import org.awaitility.core.ConditionTimeoutException;
  * Kafka's traffic until the topic has grown, then sends SIGKILL. The history shows afterwards which
  * records only this gateway can have written. If there is no such record, the injector tries again.
  */
-final class KillBeforeResponseInjector implements FaultInjector {
+final class KillBeforeResponseInjector implements FaultInjector.OneShot {
 
   private static final int MAX_KILLS = 3;
   private static final Duration KAFKA_DELAY = Duration.ofMillis(1500);
@@ -143,10 +143,5 @@ final class KillBeforeResponseInjector implements FaultInjector {
   @Override
   public Optional<Instant> healedAt() {
     return Optional.ofNullable(healedAt);
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

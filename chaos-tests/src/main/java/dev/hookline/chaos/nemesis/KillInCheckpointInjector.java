@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
  * Kills the active TaskManager while a checkpoint waits for the paused ClickHouse. If the
  * checkpoint completed just before the kill, the injector tries again.
  */
-final class KillInCheckpointInjector implements FaultInjector {
+final class KillInCheckpointInjector implements FaultInjector.OneShot {
 
   private static final int MAX_KILLS = 3;
 
@@ -100,10 +100,5 @@ final class KillInCheckpointInjector implements FaultInjector {
       throw new FaultHadNoEffectException("the checkpoint completed anyway");
     }
     return "the checkpoint failed";
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

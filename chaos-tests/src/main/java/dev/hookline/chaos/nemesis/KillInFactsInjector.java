@@ -8,7 +8,7 @@ import java.time.Duration;
  * Kills the worker in the middle of an update of the facts, while the proxy holds one of its
  * inserts. The insert is released after the restart, so it may arrive late.
  */
-final class KillInFactsInjector implements FaultInjector {
+final class KillInFactsInjector implements FaultInjector.OneShot {
 
   private static final String TABLE = "fact_pull_requests";
   private static final String WRITING =
@@ -43,10 +43,5 @@ final class KillInFactsInjector implements FaultInjector {
         hold.release();
       }
     }
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

@@ -128,7 +128,7 @@ public final class Nemesis {
       injector = injectors.apply(fault);
       evidence.add(injector.inject());
       injectedAt = Instant.now();
-      if (!injector.isOneShot()) {
+      if (!(injector instanceof FaultInjector.OneShot)) {
         Thread.sleep(fault.duration().toMillis());
       }
       evidence.add(injector.verifyBeforeHeal());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Restarts processes one after the other. Each must exit on SIGTERM, without a SIGKILL. */
-final class RestartInjector implements FaultInjector {
+final class RestartInjector implements FaultInjector.OneShot {
 
   /** A gateway may take 15 s for in-flight requests; the rest is for a slow machine. */
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(3);
@@ -55,10 +55,5 @@ final class RestartInjector implements FaultInjector {
             service.restart();
           }
         });
-  }
-
-  @Override
-  public boolean isOneShot() {
-    return true;
   }
 }

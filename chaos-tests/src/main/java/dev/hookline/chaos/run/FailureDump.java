@@ -5,18 +5,18 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.process.Jvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Writes findings, thread dumps and tables into the directory of a stack that still runs. */
 record FailureDump(ChaosStack stack, Path directory) {
-
-  private static final long JCMD_TIMEOUT_SECONDS = 60;
 
   private static final List<String> TABLES =
       List.of(
@@ -31,10 +31,10 @@ record FailureDump(ChaosStack stack, Path directory) {
           BreakableView.TARGET);
 
   private interface Action {
-    void run() throws IOException, InterruptedException;
+    void run() throws IOException;
   }
 
-  void write(ScheduleResult result, String reproduce) throws InterruptedException {
+  void write(ScheduleResult result, String reproduce) {
     List<String> findings = new ArrayList<>(List.of(reproduce));
     result.violations.forEach(violation -> findings.add(violation.toString()));
     findings.addAll(result.inconclusive);
@@ -51,8 +51,7 @@ record FailureDump(ChaosStack stack, Path directory) {
   }
 
   /** Runs one step of the dump. A failure becomes a finding, so that the other steps still run. */
-  private static void attempt(List<String> findings, String description, Action action)
-      throws InterruptedException {
+  private static void attempt(List<String> findings, String description, Action action) {
     try {
       action.run();
     } catch (IOException | RuntimeException e) {
@@ -69,18 +68,10 @@ record FailureDump(ChaosStack stack, Path directory) {
     }
   }
 
-  private void dumpThreads(ManagedService service) throws IOException, InterruptedException {
-    Process dump =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                Long.toString(service.pid()),
-                "Thread.print")
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("threads-" + service.name() + ".txt").toFile())
-            .start();
-    if (!dump.waitFor(JCMD_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-      dump.destroyForcibly();
-      throw new IOException("jcmd timed out after " + JCMD_TIMEOUT_SECONDS + " s");
-    }
+  private void dumpThreads(ManagedService service) throws IOException {
+    String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
+    List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
+    String threads = CommandOutput.of(directory, Duration.ofMinutes(1), command).text();
+    Files.writeString(directory.resolve("threads-" + service.name() + ".txt"), threads);
   }
 }

@@ -1,9 +1,10 @@
 package dev.hookline.chaos.run;
 
+import dev.hookline.audit.ObjectComparison;
+import dev.hookline.audit.ObjectFindings;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.checker.DrainedInTime;
-import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
@@ -197,8 +198,8 @@ final class ScheduleRun {
     Tables tables = new TablesReader(stack.sql()).read();
     result.newRows = tables.events().size() - earlierRows;
     violations.addAll(StateBounded.check(monitored, history.specs().size()));
-    List<Comparison> objects = new TablesReader(stack.sql()).compareObjects();
-    long objectCount = objects.stream().mapToLong(Comparison::objects).sum();
+    List<ObjectFindings> objects = ObjectComparison.ofIdleJob(stack.sql());
+    long objectCount = objects.stream().mapToLong(ObjectFindings::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(objectCount, objects.size()));
     Observations observed = new Observations(history, tables, objects, List.of());
     for (DataLoss loss : losses) {

@@ -1,14 +1,15 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CommandOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** An in-memory file system that can be filled to its last byte. It needs the right to mount. */
 public final class SmallDisk implements AutoCloseable {
@@ -27,15 +28,18 @@ public final class SmallDisk implements AutoCloseable {
   public static SmallDisk mount(Path directory, int mebibytes) throws IOException {
     Files.createDirectories(directory);
     SmallDisk disk = new SmallDisk(directory);
-    run(
-        List.of(
-            "mount",
-            "-t",
-            "tmpfs",
-            "-o",
-            "mode=700,size=" + mebibytes + "m",
-            "tmpfs",
-            directory + ""));
+    try {
+      disk.run(
+          "mount",
+          "-t",
+          "tmpfs",
+          "-o",
+          "mode=700,size=" + mebibytes + "m",
+          "tmpfs",
+          directory.toString());
+    } catch (StandaloneException e) {
+      throw new IOException(e.getMessage(), e);
+    }
     // A mount outlives the process that created it.
     Runtime.getRuntime().addShutdownHook(disk.onExit);
     return disk;
@@ -78,24 +82,10 @@ public final class SmallDisk implements AutoCloseable {
   }
 
   private void unmount() {
-    try {
-      run(List.of("umount", "--lazy", directory.toString()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot unmount " + directory, e);
-    }
+    run("umount", "--lazy", directory.toString());
   }
 
-  private static void run(List<String> command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    try (var output = process.getInputStream()) {
-      String text = new String(output.readNBytes(2_000), StandardCharsets.UTF_8).strip();
-      if (!process.waitFor(10, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        process.destroyForcibly();
-        throw new IOException(String.join(" ", command) + ": " + text);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted in " + String.join(" ", command), e);
-    }
+  private void run(String... command) {
+    CommandOutput.check(directory.getParent(), Duration.ofMinutes(1), List.of(command));
   }
 }

@@ -2,9 +2,7 @@ package dev.hookline.chaos.tables;
 
 import static java.util.Objects.requireNonNullElse;
 
-import dev.hookline.audit.ObjectComparison;
 import dev.hookline.chaos.checker.AggregatesAgree;
-import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.LedgerRow;
@@ -124,13 +122,6 @@ public final class TablesReader {
         averages(),
         eventsByHour(),
         clickHouse.list(REJECTS, RejectedRow.class));
-  }
-
-  /** Compares all object tables with the events, as the audit does. */
-  public List<Comparison> compareObjects() {
-    return ObjectComparison.ofIdleJob(clickHouse).stream()
-        .map(found -> new Comparison(found.table(), found.objects(), found.differences()))
-        .toList();
   }
 
   /**

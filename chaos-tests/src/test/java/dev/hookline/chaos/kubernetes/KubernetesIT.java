@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.audit.ObjectComparison;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.tables.Ledger;
@@ -201,11 +202,10 @@ class KubernetesIT {
         new Observations(
             history,
             new TablesReader(sql).read(),
-            new TablesReader(sql)
-                .compareObjects().stream()
-                    .filter(one -> !one.table().endsWith("_reports"))
-                    .filter(one -> !one.table().equals("service_alerts"))
-                    .toList(),
+            ObjectComparison.ofIdleJob(sql).stream()
+                .filter(one -> !one.table().endsWith("_reports"))
+                .filter(one -> !one.table().equals("service_alerts"))
+                .toList(),
             List.of());
     assertThat(Checkers.check(observed)).isEmpty();
     report(

@@ -3,6 +3,7 @@ package dev.hookline.chaos.tables;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.audit.ObjectComparison;
 import dev.hookline.chaos.checker.Checker;
 import dev.hookline.chaos.checker.NoDuplicates;
 import dev.hookline.chaos.checker.NotVacuous;
@@ -308,7 +309,7 @@ class TablesReaderIT {
     return new Observations(
         SenderHistory.of(List.of(), List.of()),
         read(),
-        new TablesReader(analyst).compareObjects(),
+        ObjectComparison.ofIdleJob(analyst),
         List.of());
   }
 
