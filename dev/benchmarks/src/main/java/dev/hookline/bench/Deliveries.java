@@ -10,9 +10,7 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.simulator.examples.GitHubExamples;
-import dev.hookline.standalone.servers.npm.NpmPackage;
-import java.io.IOException;
+import dev.hookline.simulator.traffic.GitHubExample;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -44,7 +42,7 @@ public final class Deliveries {
   }
 
   /** Returns the 16 examples whose size is nearest to the given one. */
-  public static Deliveries near(int bytes) throws IOException {
+  public static Deliveries near(int bytes) {
     return new Deliveries(
         examples().stream()
             .sorted(Comparator.comparingInt(body -> Math.abs(body.bytes.length - bytes)))
@@ -53,8 +51,8 @@ public final class Deliveries {
   }
 
   /** Returns all examples, with the smaller ones repeated until the average has the given size. */
-  public static Deliveries averaging(int bytes) throws IOException {
-    List<Body> bodies = examples();
+  public static Deliveries averaging(int bytes) {
+    List<Body> bodies = new ArrayList<>(examples());
     Deliveries deliveries = new Deliveries(bodies);
     for (int i = 0; deliveries.averageBytes() > bytes; i++) {
       if (bodies.get(i).bytes.length < bytes) {
@@ -65,22 +63,19 @@ public final class Deliveries {
     return deliveries;
   }
 
-  private static List<Body> examples() throws IOException {
+  private static List<Body> examples() {
     Instant yesterday = Instant.now().minus(Duration.ofDays(1));
-    List<Body> bodies = new ArrayList<>();
-    for (GitHubExamples.Example example :
-        GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
-      bodies.add(movedTo(yesterday, example.eventType(), example.body().toString()));
-    }
-    return bodies;
+    return GitHubExample.all().stream().map(example -> movedTo(yesterday, example)).toList();
   }
 
-  private static Body movedTo(Instant time, String eventType, String json) {
+  private static Body movedTo(Instant time, GitHubExample example) {
     byte[] bytes =
-        json.replaceAll("\\d{4}-\\d\\d-\\d\\dT", LocalDate.ofInstant(time, ZoneOffset.UTC) + "T")
+        example
+            .json()
+            .replaceAll("\\d{4}-\\d\\d-\\d\\dT", LocalDate.ofInstant(time, ZoneOffset.UTC) + "T")
             .replaceAll("_at\":\\d{10}", "_at\":" + time.getEpochSecond())
             .getBytes(UTF_8);
-    return new Body(eventType, bytes, ContentHash.of(bytes));
+    return new Body(example.eventType(), bytes, ContentHash.of(bytes));
   }
 
   /** Returns the bodies. */

@@ -1,17 +1,19 @@
 package dev.hookline.bench.gateway;
 
 import static dev.hookline.bench.gateway.Load.UNLIMITED;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.bench.gateway.Load.Result;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
+import dev.hookline.clients.status.Health;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
@@ -22,11 +24,7 @@ import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +44,7 @@ import redis.clients.jedis.RedisClient;
         "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway. Needs wrk.")
 public final class GatewayBench extends Benchmark {
   private static final Secret SECRET = new Secret("bench-secret");
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int ROUNDS = 4;
   private static final double MIN_WARM_UP_RATE = 100;
   private static final Path SCRIPT = ROOT.resolve("dev/benchmarks/deliveries.lua");
@@ -90,7 +89,11 @@ public final class GatewayBench extends Benchmark {
         ChildProcess bare = startBareServer(directory)) {
       stack = servers;
       TopicSetup.apply(stack.kafka().bootstrapServers());
-      bare.awaitReady("an open port", this::bareServerListens, Duration.ofMinutes(2));
+      URI bareServer = URI.create("http://127.0.0.1:" + barePort);
+      bare.awaitReady(
+          "a 404 from the bare server",
+          () -> Health.ofHttp(bareServer, "/").state() == Health.State.NOT_READY,
+          TIMEOUT);
       try (ServerProcess started = startGateway(directory);
           var producer = Deliveries.producer(stack.kafka().bootstrapServers())) {
         gateway = started;
@@ -171,16 +174,16 @@ public final class GatewayBench extends Benchmark {
     double githubRates = 0;
     double customRates = 0;
     for (int round = 0; round < ROUNDS; round++) {
-      githubRates += rateAfterPause(github);
-      customRates += rateAfterPause(custom);
+      githubRates += rateOnceIdle(github);
+      customRates += rateOnceIdle(custom);
     }
     report.add(size + "(e) custom source, requests/s", customRates / ROUNDS);
     report.atLeast(size + "(e) custom source / GitHub", customRates / githubRates, 0.9);
   }
 
   /** The requests that the last run left in flight would exceed the gateway's limit. */
-  private double rateAfterPause(Load load) throws IOException, InterruptedException {
-    Thread.sleep(1000);
+  private double rateOnceIdle(Load load) throws IOException, InterruptedException {
+    Polling.await("the gateway to be idle", TIMEOUT).until(() -> metric("in_flight_requests") == 0);
     return load.run(UNLIMITED, Math.max(1, seconds / ROUNDS)).perSecond();
   }
 
@@ -211,14 +214,14 @@ public final class GatewayBench extends Benchmark {
 
   /** A gateway that skips Redis after a timeout does less work, which would inflate its rate. */
   private double requestsWithoutClaim() throws IOException {
-    URLConnection metrics = URI.create(adminUrl + "/metrics").toURL().openConnection();
-    metrics.setReadTimeout(60_000);
-    try (InputStream in = metrics.getInputStream()) {
-      Matcher count =
-          Pattern.compile("claims_total\\{outcome=\"unavailable\"} (\\S+)")
-              .matcher(new String(in.readAllBytes(), UTF_8));
-      return count.find() ? Double.parseDouble(count.group(1)) : 0;
-    }
+    return metric("claims_total{outcome=\"unavailable\"}");
+  }
+
+  /** Returns one of the gateway's metrics. A counter that has never counted is not listed. */
+  private double metric(String name) throws IOException {
+    String metrics = Http.get(URI.create(adminUrl + "/metrics"), TIMEOUT).body();
+    Matcher value = Pattern.compile(Pattern.quote(name) + " (\\S+)").matcher(metrics);
+    return value.find() ? Double.parseDouble(value.group(1)) : 0;
   }
 
   private ChildProcess startBareServer(DataDirectory directory) {
@@ -229,14 +232,6 @@ public final class GatewayBench extends Benchmark {
             BareServer.class.getName(),
             Integer.toString(barePort));
     return ChildProcess.builder("bare-server", command).log(directory.log("bare-server")).start();
-  }
-
-  private boolean bareServerListens() {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), barePort)) {
-      return socket.isConnected();
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private ServerProcess startGateway(DataDirectory directory) throws IOException {

@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.simulator.examples.GitHubExamples;
-import dev.hookline.standalone.servers.npm.NpmPackage;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.hookline.simulator.traffic.GitHubExample;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,14 +40,9 @@ public final class ExampleRows {
   public static ExampleRows load() {
     EventIdentity identity = new EventIdentity("acme", "github", "example");
     List<NormalizedEvent> events = new ArrayList<>();
-    try {
-      for (GitHubExamples.Example example :
-          GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
-        byte[] body = example.body().toString().getBytes(UTF_8);
-        events.add(Events.normalize(identity, example.eventType(), body, FIRST, 0));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read GitHub's examples", e);
+    for (GitHubExample example : GitHubExample.all()) {
+      byte[] body = example.json().getBytes(UTF_8);
+      events.add(Events.normalize(identity, example.eventType(), body, FIRST, 0));
     }
     return new ExampleRows(events);
   }

@@ -1,5 +1,7 @@
 package dev.hookline.simulator.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -13,8 +15,7 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.simulator.examples.GitHubExamples;
-import dev.hookline.standalone.servers.npm.NpmPackage;
+import dev.hookline.simulator.traffic.GitHubExample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,14 +52,13 @@ record DeliverySource(Provider provider, String org, boolean keepTimes) {
   }
 
   /** Reads GitHub's public examples, and downloads them with npm if they are not cached. */
-  List<OutgoingDelivery> examples() throws IOException {
+  List<OutgoingDelivery> examples() {
     if (!provider.name().equals(GitHubProvider.NAME)) {
       throw HooklineException.error("--examples are GitHub's: use --source github");
     }
     List<OutgoingDelivery> deliveries = new ArrayList<>();
-    for (GitHubExamples.Example example :
-        GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
-      byte[] body = JSON.writeValueAsBytes(example.body());
+    for (GitHubExample example : GitHubExample.all()) {
+      byte[] body = example.json().getBytes(UTF_8);
       deliveries.add(delivery(body, example.eventType(), UUID.randomUUID().toString()));
     }
     return deliveries;

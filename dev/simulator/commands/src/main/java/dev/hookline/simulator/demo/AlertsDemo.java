@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-  private static final String ORG = "acme";
+  private static final String ORG = Demo.ORG;
   private static final String REPOSITORY = "checkout-demo";
 
   private static final String FAILED_STATUS =
@@ -153,15 +153,7 @@ public final class AlertsDemo implements AutoCloseable {
     String secret = installation.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
     WebhookClient gateway = new WebhookClient(installation.gateway());
     for (Webhook webhook : Stream.concat(webhooks.stream(), webhooks.stream()).toList()) {
-      OutgoingDelivery delivery =
-          new OutgoingDelivery(
-              GitHubProvider.NAME,
-              ORG,
-              webhook.eventType(),
-              webhook.deliveryId(),
-              "1",
-              "application/json",
-              webhook.body());
+      OutgoingDelivery delivery = DemoWorkload.delivery(webhook, /* preferForm= */ false);
       Polling.await("the gateway to accept " + delivery, TIMEOUT)
           .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());
     }
@@ -169,7 +161,7 @@ public final class AlertsDemo implements AutoCloseable {
     Sql failedStatus = Sql.of(FAILED_STATUS).bind("repo", repository.id());
     Polling.await("the row of the deployment", TIMEOUT)
         .until(() -> !analyst.text(failedStatus, "TSV").isEmpty());
-    Demo.awaitFacts(installation, Demo.ORG);
+    Demo.awaitFacts(installation, ORG);
   }
 
   private void awaitSent(Installation installation, Terminal terminal) {

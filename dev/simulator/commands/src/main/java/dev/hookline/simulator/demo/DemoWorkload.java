@@ -153,7 +153,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
     return delivery(webhooks.get(count - 1), count % FORM_EVERY == 0);
   }
 
-  private static OutgoingDelivery delivery(Webhook webhook, boolean preferForm) {
+  static OutgoingDelivery delivery(Webhook webhook, boolean preferForm) {
     boolean github = webhook.source().equals(GitHubProvider.NAME);
     boolean form = github && preferForm;
     return new OutgoingDelivery(

@@ -1,0 +1,30 @@
+package dev.hookline.simulator.traffic;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One of GitHub's public example bodies, from {@code @octokit/webhooks-examples} (MIT). */
+public record GitHubExample(String eventType, String json) {
+
+  /** Reads all examples in their order, and downloads them first if they are not cached. */
+  public static List<GitHubExample> all() {
+    Path index = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().resolve("api.github.com/index.json");
+    List<GitHubExample> examples = new ArrayList<>();
+    try {
+      for (JsonNode event : new ObjectMapper().readTree(index.toFile())) {
+        for (JsonNode body : event.get("examples")) {
+          examples.add(new GitHubExample(event.get("name").textValue(), body.toString()));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read GitHub's examples", e);
+    }
+    return examples;
+  }
+}
