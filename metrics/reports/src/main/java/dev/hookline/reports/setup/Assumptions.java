@@ -49,8 +49,7 @@ public record Assumptions(
             AsyncQuery.start(guesses::readRobots),
             AsyncQuery.start(guesses::readRepositories),
             AsyncQuery.start(guesses::readPushes),
-            AsyncQuery.start(guesses::readOwners),
-            AsyncQuery.start(new ActiveHours(source)::read));
+            AsyncQuery.start(guesses::readOwners));
     return new Assumptions(
         filter.toString(),
         !source.applied().json().isEmpty(),
