@@ -1,15 +1,15 @@
 package dev.hookline.cli.command;
 
+import static dev.hookline.reports.trace.Wording.firstFew;
+
 import dev.hookline.facts.deployment.TagFamily;
 import dev.hookline.facts.deployment.VersionTag;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Tells which tags of an imported clone are deployments, and how to choose others. */
 final class ReleaseTagsNote {
-  private static final int MAX_NAMES = 5;
 
   private ReleaseTagsNote() {}
 
@@ -73,12 +73,5 @@ final class ReleaseTagsNote {
           deployments:
             - %s"""
         .formatted(org, String.join("\n    - ", rules));
-  }
-
-  private static String firstFew(List<String> names) {
-    String shown = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
-    return names.size() > MAX_NAMES
-        ? shown + " and " + (names.size() - MAX_NAMES) + " more"
-        : shown;
   }
 }

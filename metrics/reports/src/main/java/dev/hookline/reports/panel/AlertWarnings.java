@@ -1,5 +1,7 @@
 package dev.hookline.reports.panel;
 
+import static dev.hookline.reports.panel.SourceWarnings.warning;
+
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.Warnings.Warning;
 import dev.hookline.reports.query.ResultRow;
@@ -25,37 +27,26 @@ final class AlertWarnings {
            AND received_at >= {from:DateTime64(3, 'UTC')} AND received_at < {to:DateTime64(3, 'UTC')}) AS incomplete
       """;
 
-  private final List<Warning> warnings = new ArrayList<>();
-
   private AlertWarnings() {}
 
   static List<Warning> read(ClickHouseClient clickhouse, PanelFilter filter) {
     ResultRow row = ResultRow.query(clickhouse, filter.bind(COUNTS)).get(0);
-    AlertWarnings found = new AlertWarnings();
+    List<Warning> warnings = new ArrayList<>();
     if (row.isTrue("has_alerts")) {
       AlertWords words = new AlertWords(clickhouse, filter);
-      found.add(words.severities(), "severity", "Such alerts do not count.");
-      found.add(words.environments(), "environment", "Such alerts count as production.");
-      found.add(words.names(), "name", "Such alerts count, but may be about the monitoring.");
+      add(warnings, words.severities(), "severity", "Such alerts do not count.");
+      add(warnings, words.environments(), "environment", "Such alerts count as production.");
+      add(warnings, words.names(), "name", "Such alerts count, but may be about the monitoring.");
     }
-    found.add(
-        row.number("unresolved"),
-        "incident",
-        "from alerts got no resolve for over a day, as after a silence. The recovery time may leave out such incidents.");
-    found.add(
-        row.number("incomplete"),
-        "notification",
-        "of Alertmanager lost alerts. Set max_alerts to 0, and see 'hookline rejects'.");
-    return found.warnings;
+    String text =
+        "%s from alerts got no resolve for over a day, as after a silence. The recovery time may leave out such incidents.";
+    warnings.addAll(warning(row.number("unresolved"), "incident", METRICS, text, ""));
+    text = "%s of Alertmanager lost alerts. Set max_alerts to 0, and see 'hookline rejects'.";
+    warnings.addAll(warning(row.number("incomplete"), "notification", METRICS, text, ""));
+    return warnings;
   }
 
-  private void add(long count, String noun, String text) {
-    if (count > 0) {
-      warnings.add(new Warning(METRICS, Cell.count(count, noun) + " " + text, ""));
-    }
-  }
-
-  private void add(WordList list, String label, String effect) {
+  private static void add(List<Warning> warnings, WordList list, String label, String effect) {
     List<Word> doubtful = list.words().stream().filter(Word::doubtful).toList();
     if (!doubtful.isEmpty()) {
       String alerts = Cell.count(doubtful.stream().mapToLong(Word::count).sum(), "alert");

@@ -60,7 +60,7 @@ record SourceWarnings(ClickHouseClient clickhouse, PanelFilter filter) {
   }
 
   /** Returns a warning whose text has a place for the count; none if the count is 0. */
-  private static List<Warning> warning(
+  static List<Warning> warning(
       long count, String noun, String metrics, String template, String setupList) {
     String text = template.formatted(Cell.count(count, noun));
     return count == 0 ? List.of() : List.of(new Warning(metrics, text, setupList));

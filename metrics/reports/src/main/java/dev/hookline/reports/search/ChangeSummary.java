@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the status of a change into the words of a search result. */
 record ChangeSummary(ChangeStatus status, ZoneId zone) {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
-  private static final int MAX_NAMED_SERVICES = 5;
 
   /** The values of {@code why_not} that do not explain why a deployment is missing. */
   private static final Set<String> UNINFORMATIVE_REASONS = Set.of("", "bot", "not deployed yet");
@@ -93,16 +91,16 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
   private String liveIn() {
     List<String> services =
         live().stream().map(live -> live.service() + " since " + format(live.since())).toList();
-    return "live in " + list(services);
+    return "live in " + Wording.firstFew(services);
   }
 
   private String missingIn() {
     StringJoiner clauses = new StringJoiner("; ");
     if (!status.rolledBackServices().isEmpty()) {
-      clauses.add("rolled back in " + list(status.rolledBackServices()));
+      clauses.add("rolled back in " + Wording.firstFew(status.rolledBackServices()));
     }
     if (!status.pendingServices().isEmpty()) {
-      clauses.add("not yet live in " + list(status.pendingServices()));
+      clauses.add("not yet live in " + Wording.firstFew(status.pendingServices()));
     }
     return clauses.toString();
   }
@@ -122,12 +120,6 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
     String id = key.substring(key.lastIndexOf(':') + 1);
     return status.row().text("repo_name")
         + (id.matches("\\d{1,18}") ? "#" + id : "@" + Wording.shortSha(id));
-  }
-
-  private static String list(List<String> services) {
-    int omitted = services.size() - MAX_NAMED_SERVICES;
-    return services.stream().limit(MAX_NAMED_SERVICES).collect(Collectors.joining(", "))
-        + (omitted > 0 ? " and " + omitted + " more" : "");
   }
 
   private String format(String time) {

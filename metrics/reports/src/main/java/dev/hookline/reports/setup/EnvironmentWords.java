@@ -25,13 +25,9 @@ record EnvironmentWords(WordSource source) {
       """;
 
   WordList read() {
-    List<ResultRow> rows = source.rows(source.bind(ENVIRONMENTS));
-    return WordList.of(
-        "environments",
-        "Environments",
-        "Only deployments to production count for the DORA metrics.",
-        rows.stream().map(this::word).toList(),
-        rows);
+    String about = "Only deployments to production count for the DORA metrics.";
+    return source.list(
+        "environments", "Environments", about, source.bind(ENVIRONMENTS), this::word);
   }
 
   private Word word(ResultRow row) {

@@ -104,7 +104,6 @@ record GuessWords(WordSource source, PeopleVisibility people) {
 
   private WordList list(
       String id, String title, String about, String query, Function<ResultRow, Word> word) {
-    List<ResultRow> rows = source.rows(source.bind(query + " LIMIT {limit:UInt32}"));
-    return WordList.of(id, title, about, rows.stream().map(word).toList(), rows);
+    return source.list(id, title, about, source.bind(query + " LIMIT {limit:UInt32}"), word);
   }
 }

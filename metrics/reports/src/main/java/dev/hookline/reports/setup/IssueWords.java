@@ -48,13 +48,12 @@ record IssueWords(WordSource source) {
   }
 
   WordList readResolutions() {
-    List<ResultRow> rows = source.rows(source.bind(RESOLUTIONS));
-    return WordList.of(
+    return source.list(
         "resolutions",
         "Resolutions and final statuses",
         "A Jira issue does not count if its resolution or its status says that it was dropped.",
-        rows.stream().map(this::resolution).toList(),
-        rows);
+        source.bind(RESOLUTIONS),
+        this::resolution);
   }
 
   private Stream<Word> typeOrLabel(ResultRow row) {
@@ -108,17 +107,13 @@ record IssueWords(WordSource source) {
     CatalogEdit keep = edit("Mark it as done", "issues", "dropped", name, false);
     Patterns.Decision dropped = source.catalog().issues().dropped().decide(List.of(name));
     if (dropped.decidedBy() == DecidedBy.NOBODY) {
-      String meaning = "Counts as done, because nothing says that the work was dropped.";
-      return Word.of(
-          name, count, "issue", new Meaning(meaning, DecidedBy.NOBODY, true), List.of(drop, keep));
+      String text = "Counts as done, because nothing says that the work was dropped.";
+      Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
+      return Word.of(name, count, "issue", meaning, List.of(drop, keep));
     }
-    String meaning = dropped.matches() ? "The work was dropped." : "The work was done.";
-    return Word.of(
-        name,
-        count,
-        "issue",
-        new Meaning(meaning, dropped.decidedBy(), false),
-        List.of(dropped.matches() ? keep : drop));
+    String text = dropped.matches() ? "The work was dropped." : "The work was done.";
+    Meaning meaning = new Meaning(text, dropped.decidedBy(), false);
+    return Word.of(name, count, "issue", meaning, List.of(dropped.matches() ? keep : drop));
   }
 
   private CatalogEdit edit(

@@ -2,6 +2,7 @@ package dev.hookline.reports.setup;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PeopleVisibility;
@@ -35,19 +36,14 @@ record ReviewerWords(WordSource source, PeopleVisibility people) {
     List<String> listed =
         Stream.concat(source.catalog().bots().stream(), source.catalog().agents().stream())
             .toList();
-    List<ResultRow> rows =
-        source.rows(
-            source
-                .bind(ACCOUNTS)
-                .bind("listed", listed)
-                .bind("shows_people", people == PeopleVisibility.VISIBLE));
-    return WordList.of(
+    Sql query = source.bind(ACCOUNTS).bind("listed", listed);
+    return source.list(
         "reviewers",
         "Accounts whose reviews do not count",
         "Review times count only the reviews and comments of humans who belong to the project."
             + people.setupHint(),
-        rows.stream().map(this::word).toList(),
-        rows);
+        query.bind("shows_people", people == PeopleVisibility.VISIBLE),
+        this::word);
   }
 
   private Word word(ResultRow row) {

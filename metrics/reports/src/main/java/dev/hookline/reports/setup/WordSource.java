@@ -7,6 +7,7 @@ import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.query.ResultRow;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The data and the catalog from which each {@link WordList} is made.
@@ -33,6 +34,12 @@ record WordSource(
 
   List<ResultRow> rows(Sql query) {
     return ResultRow.query(clickhouse, query);
+  }
+
+  /** Lists a word for each row of a query. */
+  WordList list(String id, String title, String about, Sql query, Function<ResultRow, Word> word) {
+    List<ResultRow> rows = rows(query);
+    return WordList.of(id, title, about, rows.stream().map(word).toList(), rows);
   }
 
   CatalogEditor editor() {

@@ -34,11 +34,7 @@ final class ChangeTimeline {
     timeline.addStep(status.endedAt(), status.pullRequest().exists() ? outcome : "Pushed");
     waits.stream().filter(Wait::isDeployment).forEach(wait -> addWait(wait, longest));
     for (ResultRow deployment : status.deployments()) {
-      Label label =
-          new Label(
-              "Deployed to " + deployment.text("service"),
-              deployment.text("environment"),
-              ListItems.link(deployment));
+      Label label = ListItems.deployedTo(deployment, deployment.text("environment"));
       timeline.addStep(deployment.timeOrNull("succeeded_at"), "good", label);
     }
     FailureSteps.addIncidentSteps(timeline, records.incidents());

@@ -15,15 +15,17 @@ import java.util.stream.Stream;
 /**
  * The queries of the trace pages, for one organisation. Every list has a limit.
  *
- * <p>A view would merge all rows of the organisation before it filters them. So most queries state
- * their condition twice. The subquery finds the primary keys from a few columns, and FINAL merges
- * only their granules. The outer condition then drops rows whose newest version no longer matches.
+ * <p>A view would merge all rows of the organisation before it filters them. So {@link #select}
+ * states its condition twice. The subquery finds the primary keys from a few columns, and FINAL
+ * merges only their granules. The outer condition then drops rows whose newest version no longer
+ * matches.
  */
 record FactQueries(ClickHouseClient clickhouse, String org) {
   static final int MAX_LISTED = 100;
   private static final int MAX_DRAWN = 300;
   private static final int MAX_TICKETS = 3;
 
+  private static final String TOTAL = ", count() OVER () AS total";
   private static final String CHANGE_COLUMNS =
       """
       scope, change_key, source, repo_id, repo_name, number, id, leftUTF8(title, 400) AS title, url,
@@ -118,16 +120,8 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
 
   private List<ResultRow> newest(
       String table, String columns, String condition, List<String> keys) {
-    String query =
-        """
-        SELECT ${columns}, count() OVER () AS total FROM ${table} FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM ${table} WHERE org = {org:String} AND ${condition})
-        WHERE ${condition}
-        ORDER BY created_at DESC, row_id LIMIT {max_listed:UInt32}
-        """;
-    Sql select = Sql.of(query).with("columns", columns).with("table", table);
-    return rowsForKeys(select.with("condition", condition), keys);
+    String query = select(table, columns + TOTAL, condition, "created_at DESC, row_id", MAX_LISTED);
+    return rowsForKeys(Sql.of(query), keys);
   }
 
   List<ResultRow> statusChangesOf(ResultRow issue) {
@@ -141,67 +135,37 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   private ResultRow byKey(String table, String keyColumn, String key, String... columns) {
-    String query =
-        """
-        SELECT ${columns} FROM ${table} FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM ${table} WHERE org = {org:String} AND ${key_column} = {key:String})
-        WHERE ${key_column} = {key:String}
-        ORDER BY version DESC LIMIT 1
-        """;
-    Sql select =
-        Sql.of(query)
-            .with("columns", String.join(", ", columns))
-            .with("table", table)
-            .with("key_column", keyColumn);
-    return key.isEmpty() ? ResultRow.MISSING : firstRow(select.bind("key", key));
+    String condition = keyColumn + " = {key:String}";
+    String query = select(table, String.join(", ", columns), condition, "version DESC", 1);
+    return key.isEmpty() ? ResultRow.MISSING : firstRow(Sql.of(query).bind("key", key));
   }
 
   List<ResultRow> deploymentsOf(ResultRow change) {
-    String query =
-        """
-        SELECT %s FROM fact_deployments FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_deployments
-            WHERE org = {org:String} AND scope = {scope:String} AND deployment_key IN {keys:Array(String)})
-        WHERE deployment_key IN {keys:Array(String)}
-        ORDER BY live_at, deployment_key LIMIT {max_listed:UInt32}
-        """
-            .formatted(DEPLOYMENT_COLUMNS);
+    String condition = "scope = {scope:String} AND deployment_key IN {keys:Array(String)}";
+    String query = oldestDeployments(condition, MAX_LISTED);
     return rowsForKeys(bindColumns(query, change, "scope"), change.texts("deployment_keys"));
   }
 
   /** The column {@code is_guess} is about the link to this deployment's service. */
   List<ResultRow> changesOf(ResultRow deployment) {
-    String query =
+    String columns =
         """
-        SELECT change_key, repo_name, number, id, leftUTF8(title, 400) AS title, merged_at, reverted_at,
+        change_key, repo_name, number, id, leftUTF8(title, 400) AS title, merged_at, reverted_at,
             if(service = {service:String}, ifNull(link_method, '') = 'time', change_key IN (
                 SELECT change_key FROM fact_shared_changes FINAL
                 WHERE org = {org:String} AND scope = {scope:String}
                     AND service = {service:String} AND link_method = 'time')) AS is_guess,
-            countIf(is_guess) OVER () AS guesses, count() OVER () AS total
-        FROM fact_changes FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_changes
-            WHERE org = {org:String} AND scope = {scope:String} AND has(deployment_keys, {deployment_key:String}))
-        WHERE has(deployment_keys, {deployment_key:String})
-        ORDER BY merged_at DESC, change_key LIMIT {max_listed:UInt32}
-        """;
+            countIf(is_guess) OVER () AS guesses, count() OVER () AS total""";
+    String condition = "scope = {scope:String} AND has(deployment_keys, {deployment_key:String})";
+    String query =
+        select("fact_changes", columns, condition, "merged_at DESC, change_key", MAX_LISTED);
     return rows(bindColumns(query, deployment, "scope", "service", "deployment_key"));
   }
 
   List<ResultRow> incidentsOf(List<ResultRow> deployments) {
-    String query =
-        """
-        SELECT %s, count() OVER () AS total FROM fact_incidents FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_incidents
-            WHERE org = {org:String} AND deployment_key IN {keys:Array(String)})
-        WHERE deployment_key IN {keys:Array(String)}
-        ORDER BY opened_at, incident_key LIMIT {max_listed:UInt32}
-        """
-            .formatted(INCIDENT_COLUMNS);
+    String condition = "deployment_key IN {keys:Array(String)}";
+    String order = "opened_at, incident_key";
+    String query = select("fact_incidents", INCIDENT_COLUMNS + TOTAL, condition, order, MAX_LISTED);
     List<ResultRow> withIncidents =
         deployments.stream().filter(deployment -> deployment.number("incidents") > 0).toList();
     return rowsForKeys(Sql.of(query), distinctValues(withIncidents, "deployment_key"));
@@ -211,40 +175,30 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
    * Returns the service's previous or next deployment, to production or to the same environment.
    */
   ResultRow neighbour(ResultRow deployment, boolean isNext) {
-    String query =
+    String condition =
         """
-        SELECT deployment_key, service, environment, state, succeeded_at, failed,
-            ifNull(succeeded_at, created_at) AS live_at
-        FROM fact_deployments FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_deployments
-            WHERE org = {org:String} AND service = {service:String}
-                AND (ifNull(succeeded_at, created_at), deployment_key) ${beyond} ({at:DateTime64(3, 'UTC')}, {deployment_key:String}))
-        WHERE service = {service:String}
-            AND if({is_production:Bool}, is_production, environment = {environment:String})
-            AND (live_at, deployment_key) ${beyond} ({at:DateTime64(3, 'UTC')}, {deployment_key:String})
-        ORDER BY (live_at, deployment_key) ${order} LIMIT 1
-        """;
+        service = {service:String} AND if({is_production:Bool}, is_production, environment = {environment:String})
+        AND (ifNull(succeeded_at, created_at), deployment_key) ${beyond} ({at:DateTime64(3, 'UTC')}, {deployment_key:String})""";
+    String order = "(live_at, deployment_key) " + (isNext ? "ASC" : "DESC");
+    String query = select("fact_deployments", DEPLOYMENT_COLUMNS, condition, order, 1);
     return firstRow(
         bindColumns(query, deployment, "service", "is_production", "environment", "deployment_key")
             .with("beyond", isNext ? ">" : "<")
-            .with("order", isNext ? "ASC" : "DESC")
             .bind("at", deployment.time("live_at")));
   }
 
   /** Returns the first success of a deployment's rollout, which has the changes and incidents. */
   ResultRow firstOfRollout(ResultRow deployment) {
     String query =
-        """
-        SELECT %s FROM fact_deployments FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_deployments
-            WHERE org = {org:String} AND scope = {scope:String} AND deployment_id = {rollout_id:String})
-        WHERE service = {service:String} AND deployment_id = {rollout_id:String}
-        ORDER BY live_at, deployment_key LIMIT 1
-        """
-            .formatted(DEPLOYMENT_COLUMNS);
+        oldestDeployments(
+            "scope = {scope:String} AND service = {service:String} AND deployment_id = {rollout_id:String}",
+            1);
     return firstRow(bindColumns(query, deployment, "scope", "service", "rollout_id"));
+  }
+
+  private static String oldestDeployments(String condition, int limit) {
+    return select(
+        "fact_deployments", DEPLOYMENT_COLUMNS, condition, "live_at, deployment_key", limit);
   }
 
   List<ResultRow> reviewsOf(ResultRow pullRequest) {
@@ -289,17 +243,11 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   List<ResultRow> tickets(List<String> keys) {
+    String condition = "issue_key IN {keys:Array(String)}";
     String query =
-        """
-        SELECT scope, issue_key, leftUTF8(title, 400) AS title, created_at, resolved_at,
-            count() OVER () AS total
-        FROM fact_issues FINAL
-        PREWHERE org = {org:String} AND (scope, row_id) IN (
-            SELECT scope, row_id FROM fact_issues WHERE org = {org:String} AND issue_key IN {keys:Array(String)})
-        WHERE issue_key IN {keys:Array(String)}
-        ORDER BY created_at, issue_key LIMIT {max_tickets:UInt32}
-        """;
-    return rowsForKeys(Sql.of(query).bind("max_tickets", MAX_TICKETS), keys);
+        select(
+            "fact_issues", ISSUE_COLUMNS + TOTAL, condition, "created_at, issue_key", MAX_TICKETS);
+    return rowsForKeys(Sql.of(query), keys);
   }
 
   /** Returns the transitions of tickets into a status that means "in progress", oldest first. */
@@ -327,6 +275,17 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
     return rowsForKeys(Sql.of(query).bind("source", source), distinctValues(reviews, "person"))
         .stream()
         .collect(toMap(row -> row.text("person"), row -> row.text("first_login")));
+  }
+
+  /** Returns the query for the first facts that meet a condition. */
+  private static String select(
+      String table, String columns, String condition, String order, int limit) {
+    return """
+        SELECT %2$s FROM %1$s FINAL
+        PREWHERE org = {org:String} AND (scope, row_id) IN (
+            SELECT scope, row_id FROM %1$s WHERE org = {org:String} AND %3$s)
+        WHERE %3$s ORDER BY %4$s LIMIT %5$s"""
+        .formatted(table, columns, condition, order, limit);
   }
 
   /** Binds each named column of a row to the parameter of the same name. */

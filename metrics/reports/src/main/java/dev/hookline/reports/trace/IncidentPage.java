@@ -63,13 +63,7 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
     if (cause.exists()) {
       Instant live = cause.time("live_at");
       timeline.focusOn(live);
-      timeline.addStep(
-          live,
-          "",
-          new Label(
-              "Deployed to " + cause.text("service"),
-              cause.text("environment"),
-              ListItems.link(cause)));
+      timeline.addStep(live, "", ListItems.deployedTo(cause, cause.text("environment")));
       if (live.isBefore(opened)) {
         timeline.addWait("pickup", new Label("Before the incident", "live → opened"), live, opened);
       }

@@ -92,9 +92,7 @@ final class IssueTimeline {
     timeline.addStep(change.endedAt(), "", new Label(name + " " + outcome, "", link));
     timeline.addStep(row.timeOrNull("reverted_at"), "bad", new Label(name + " reverted", "", link));
     for (ResultRow deployment : change.deployments()) {
-      Label label =
-          new Label("Deployed to " + deployment.text("service"), name, ListItems.link(deployment));
-      timeline.addStep(deployment.time("live_at"), "good", label);
+      timeline.addStep(deployment.time("live_at"), "good", ListItems.deployedTo(deployment, name));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.reports.query.ResultRow;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Section;
 import dev.hookline.reports.trace.TracePage.Status;
@@ -13,6 +14,11 @@ record ListItems(Wording wording) {
 
   static String link(ResultRow deployment) {
     return "deployment:" + deployment.text("deployment_key");
+  }
+
+  /** Returns the label of the step at which a deployment went live. */
+  static Label deployedTo(ResultRow deployment, String detail) {
+    return new Label("Deployed to " + deployment.text("service"), detail, link(deployment));
   }
 
   static Status statusOfDeployment(ResultRow deployment) {

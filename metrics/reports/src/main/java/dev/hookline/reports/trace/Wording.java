@@ -24,6 +24,7 @@ public record Wording(ZoneId zone, Instant now) {
   private static final Pattern GENERATED_ID =
       Pattern.compile("(?i)[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{16}");
   private static final int MAX_NAMES = 3;
+  private static final int MAX_LISTED_NAMES = 5;
 
   /** The values of {@code why_not} that do not explain themselves. */
   private static final Map<String, String> REASONS =
@@ -80,6 +81,14 @@ public record Wording(ZoneId zone, Instant now) {
     return String.join(", ", names.subList(0, last))
         + " and "
         + (names.size() > last + 1 ? (names.size() - last) + " more" : names.get(last));
+  }
+
+  /** Joins up to five names with commas, and says how many more there are. */
+  public static String firstFew(List<String> names) {
+    int omitted = names.size() - MAX_LISTED_NAMES;
+    return omitted > 0
+        ? String.join(", ", names.subList(0, MAX_LISTED_NAMES)) + " and " + omitted + " more"
+        : String.join(", ", names);
   }
 
   /** Says whether the metrics count a row, and why not. */
