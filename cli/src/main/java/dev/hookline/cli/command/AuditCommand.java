@@ -25,15 +25,11 @@ import picocli.CommandLine.Option;
     description = "Compare Kafka with ClickHouse, and recount the metrics.",
     footer = {
       "",
+      "docs/reference/audit.md defines each field of --json.",
       "Exit code 0: settled, and nothing is lost, invented, duplicated, changed, expired or"
           + " miscounted; 1: not settled, or any of these; 2: nothing could be compared."
     })
-public final class AuditCommand extends InstallationCommand {
-
-  @Option(
-      names = "--json",
-      description = "Print one JSON object; docs/reference/audit.md defines each field.")
-  private boolean json;
+public final class AuditCommand extends JsonCommand {
 
   @Option(
       names = "--wait",
@@ -56,7 +52,7 @@ public final class AuditCommand extends InstallationCommand {
     }
     Optional<Instant> from =
         Optional.ofNullable(since).map(text -> parseSince(text, Instant.now()));
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Installation installation = loadInstallation();
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {

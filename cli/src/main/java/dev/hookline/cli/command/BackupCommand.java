@@ -2,7 +2,6 @@ package dev.hookline.cli.command;
 
 import static dev.hookline.importer.Payloads.object;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Events may arrive meanwhile. The setting backup.to (HOOKLINE_BACKUP_TO) names the place.",
       "'hookline recover --backup latest' restores the newest backup."
     })
-public final class BackupCommand extends InstallationCommand {
+public final class BackupCommand extends JsonCommand {
 
   @Parameters(arity = "0..1", paramLabel = "list", description = "Only list the complete backups.")
   private @Nullable String action;
@@ -33,15 +32,12 @@ public final class BackupCommand extends InstallationCommand {
   @Option(names = "--full", description = "Make a full backup, even if a recent one exists.")
   private boolean full;
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
-
   @Override
   public Integer call() {
     if (action != null && !action.equals("list")) {
       throw HooklineException.error("backup takes 'list' or nothing; got '" + action + "'");
     }
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Backups backups = loadInstallation().backups();
     if (action == null) {
       create(backups, terminal);
@@ -76,11 +72,14 @@ public final class BackupCommand extends InstallationCommand {
   }
 
   private static ObjectNode toJson(Backup backup) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("name", backup.name())
-        .put("time", backup.time().toString())
-        .put("full", backup.isFull())
-        .put("base", backup.base());
+    return object(
+        "name",
+        backup.name(),
+        "time",
+        backup.time(),
+        "full",
+        backup.isFull(),
+        "base",
+        backup.base());
   }
 }

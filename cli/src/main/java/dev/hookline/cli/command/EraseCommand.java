@@ -29,9 +29,10 @@ import picocli.CommandLine.Parameters;
       "",
       "It first shows what it would replace, and what would remain. The person's work stays in the teams' numbers."
           + " An erasure cannot be undone. See docs/operate/personal-data.md.",
+      "The fields of --json: strings, accounts, remainders, remainders_truncated, rows{}, erased.",
       "Exit code 0: erased; 1: not confirmed, nothing has changed; 2: incomplete, run it again."
     })
-public final class EraseCommand extends InstallationCommand {
+public final class EraseCommand extends JsonCommand {
 
   @Parameters(
       paramLabel = "STRING",
@@ -58,15 +59,9 @@ public final class EraseCommand extends InstallationCommand {
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
-  @Option(
-      names = "--json",
-      description =
-          "Print one JSON object: strings, accounts, remainders, remainders_truncated, rows{}, erased.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Installation installation = loadInstallation();
     try (Erasures erasures = installation.erasures()) {
       PersonSearch.Result person;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description = "List what a metric counts, what it does not, and why.",
     footer = {"", "Without a name it lists the metrics."})
-public final class ExplainCommand extends InstallationCommand {
+public final class ExplainCommand extends JsonCommand {
 
   @Mixin private FilterOptions filter;
 
@@ -47,12 +47,9 @@ public final class ExplainCommand extends InstallationCommand {
       description = "One column of the panel, such as merged for pull-requests.")
   private String series;
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
   @Override
   public Integer call() {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     if (metric == null) {
       Panels.explanations()
           .values()

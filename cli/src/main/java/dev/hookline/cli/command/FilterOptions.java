@@ -22,18 +22,16 @@ final class FilterOptions {
 
   @Option(
       names = "--repo",
-      defaultValue = "",
       description = "A repository, such as acme/shop, or the key of a Jira project.")
-  private String repo;
+  private String repo = "";
 
   @Option(names = "--team", defaultValue = "", description = "A team.")
   private String team;
 
   @Option(
       names = "--service",
-      defaultValue = "",
       description = "A service of the catalog or the API, or else a repository's name.")
-  private String service;
+  private String service = "";
 
   @Option(
       names = "--from",
@@ -66,23 +64,30 @@ final class FilterOptions {
     requireSupported("--repo", repo, parameters.contains("repo_id"));
     requireSupported("--team", team, parameters.contains("team"));
     requireSupported("--service", service, parameters.contains("service"));
+    return parse(
+        installation,
+        Map.of(
+            "org", org, "repo", repo, "team", team, "service", service, "from", from, "to", to,
+            "period", period, "tz", tz));
+  }
+
+  /**
+   * Validates options by their names, such as {@code org}. That one must be given, but may be
+   * empty.
+   */
+  static PanelFilter parse(Installation installation, Map<String, String> options) {
     KnownNames names = new KnownNames(installation.analyst());
     try {
-      if (!org.isEmpty()) {
-        validateOrg(names.organisations(), installation);
+      if (!options.get("org").isEmpty()) {
+        validateOrg(options.get("org"), names.organisations(), installation);
       }
-      return PanelFilter.parse(
-          Map.of(
-              "org", org, "repo", repo, "team", team, "service", service, "from", from, "to", to,
-              "period", period, "tz", tz),
-          names,
-          Instant.now());
+      return PanelFilter.parse(options, names, Instant.now());
     } catch (ParameterException e) {
       throw HooklineException.error("--" + e.getMessage(), e);
     }
   }
 
-  private void validateOrg(Set<String> withEvents, Installation installation) {
+  private static void validateOrg(String org, Set<String> withEvents, Installation installation) {
     if (!withEvents.contains(org)
         && new ConfiguredSources(installation.admin()).read().containsKey(org)) {
       throw HooklineException.error(

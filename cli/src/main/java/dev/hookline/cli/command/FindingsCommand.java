@@ -8,15 +8,10 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.reports.api.FindingsAnswer;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.ParameterException;
-import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -27,7 +22,7 @@ import picocli.CommandLine.Option;
     name = "findings",
     description = "Say what changed and since when: shifts, stalls and flaky jobs.",
     footer = {"", "docs/read/findings.md describes the method, and how often it is wrong."})
-public final class FindingsCommand extends InstallationCommand {
+public final class FindingsCommand extends JsonCommand {
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
   private String org = "";
@@ -41,15 +36,13 @@ public final class FindingsCommand extends InstallationCommand {
   @Option(names = "--refresh", description = "Compute them now. The worker does so once an hour.")
   private boolean refresh;
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
   @Override
   public Integer call() {
     Installation installation = loadInstallation();
     ClickHouseClient analyst = installation.analyst();
-    Terminal terminal = context.terminal(json);
-    org = validatedOrg(new KnownNames(analyst));
+    Terminal terminal = terminal();
+    Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
+    org = FilterOptions.parse(installation, filter).org();
     FactProgress.Reading facts = new FactProgress(analyst).read().of(org);
     facts.warnings(/* withErrors= */ false).forEach(warning -> terminal.log("warning: " + warning));
     if (refresh) {
@@ -59,18 +52,6 @@ public final class FindingsCommand extends InstallationCommand {
     print(terminal, org, result);
     terminal.result(result);
     return ExitCode.OK;
-  }
-
-  private String validatedOrg(KnownNames names) {
-    try {
-      if (!org.isEmpty()) {
-        KnownNames.validate("org", org, names.organisations());
-      }
-      Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
-      return PanelFilter.parse(filter, names, Instant.now()).org();
-    } catch (ParameterException e) {
-      throw HooklineException.error("--" + e.getMessage(), e);
-    }
   }
 
   /** Prints the main findings of a {@link FindingsAnswer} with their effects, and the coverage. */

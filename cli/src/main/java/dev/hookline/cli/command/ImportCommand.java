@@ -9,10 +9,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.importer.GatewaySender;
@@ -31,11 +28,13 @@ import dev.hookline.outbox.OutboxDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "Exit code 1 if a step or an object was skipped."
     },
     subcommands = ImportGitCommand.class)
-public final class ImportCommand extends InstallationCommand {
+public final class ImportCommand extends JsonCommand {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
 
   @Mixin private ApiOptions options;
@@ -83,12 +82,9 @@ public final class ImportCommand extends InstallationCommand {
       description = "Read everything again, not only what has changed since the last import.")
   private boolean full;
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     ApiConfig config = options.load(context, source);
     String org = options.org(config);
     Installation installation = loadInstallation();
@@ -164,34 +160,31 @@ public final class ImportCommand extends InstallationCommand {
         }
       }
     }
-    try (WebhookLog log = new WebhookLog(installation.kafka());
-        Progress progress = terminal.progress("waiting")) {
+    try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the job to write the accepted events");
-      CatchUp catchUp =
-          new CatchUp(
-              JobProgress.of(log, new FlinkClient(installation.flink())),
-              log.now(),
-              Sleeper.SYSTEM);
-      if (!catchUp.await(CATCH_UP_TIMEOUT)) {
+      Optional<String> behind =
+          JobBarrier.of(installation.connections(), CATCH_UP_TIMEOUT, Sleeper.SYSTEM).await();
+      if (behind.isPresent()) {
         throw HooklineException.error(
-            "the job is behind, " + catchUp.reason() + "; run 'hookline status'");
+            "the job is behind, " + behind.get() + "; run 'hookline status'");
       }
     }
   }
 
   private ImportPlan plan(ApiConfig config, String org, Terminal terminal) {
+    Instant start = since.atStartOfDay(ZoneOffset.UTC).toInstant();
     return switch (source) {
       case "github" ->
           GitHubImport.plan(
               new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log),
               names,
-              since.atStartOfDay(ZoneOffset.UTC).toInstant(),
+              start,
               jobs);
       case "gitlab" ->
           GitLabImport.plan(
               new GitLabApi(config.gitlab(), org, Sleeper.SYSTEM, terminal::log),
               names,
-              since.atStartOfDay(ZoneOffset.UTC).toInstant(),
+              start,
               jobs);
       case "jira" ->
           JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::log), names, since);

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md#import-a-clone."
     })
-public final class ImportGitCommand extends InstallationCommand {
+public final class ImportGitCommand extends JsonCommand {
 
   private static final String SECRET = "HOOKLINE_GIT_SECRET";
 
@@ -54,12 +54,9 @@ public final class ImportGitCommand extends InstallationCommand {
               + " duplicates are dropped.")
   private Optional<URI> gateway = Optional.empty();
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     String name = org.orElse(context.environment().getOrDefault("HOOKLINE_ORG", ""));
     if (!EventIdentity.isOrg(name)) {
       throw HooklineException.error(

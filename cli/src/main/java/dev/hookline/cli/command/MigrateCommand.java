@@ -21,11 +21,9 @@ import picocli.CommandLine.Option;
 /** {@code hookline migrate}. */
 @Command(
     name = "migrate",
-    description = "Migrate the schema, create the topics, and apply conf/tables.")
-public final class MigrateCommand extends InstallationCommand {
-
-  @Option(names = "--json", description = "Print one JSON object: done[].")
-  private boolean json;
+    description = "Migrate the schema, create the topics, and apply conf/tables.",
+    footer = {"", "The fields of --json: done[]."})
+public final class MigrateCommand extends JsonCommand {
 
   @Option(
       names = "--wait",
@@ -38,7 +36,7 @@ public final class MigrateCommand extends InstallationCommand {
     if (wait < 0) {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Installation installation = loadInstallation();
     List<String> done = new ArrayList<>();
     try (Progress progress = terminal.progress("migrating")) {

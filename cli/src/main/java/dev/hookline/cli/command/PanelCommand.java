@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Without a name it lists the panels. docs/reference/metrics.md defines the metrics."
     })
-public final class PanelCommand extends InstallationCommand {
+public final class PanelCommand extends JsonCommand {
 
   @Mixin private FilterOptions filter;
 
@@ -45,12 +45,9 @@ public final class PanelCommand extends InstallationCommand {
   @Option(names = "--period", defaultValue = "", description = FilterOptions.PERIOD_HELP)
   private String period;
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
   @Override
   public Integer call() {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Map<String, Panel> panels = new LinkedHashMap<>(Panels.all());
     panels.remove("findings"); // They have their own command.
     if (name == null) {

@@ -7,6 +7,7 @@ import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.View;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,8 @@ public final class QueryCommand extends InstallationCommand {
   private InputStream run(Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      return (withPayloads ? installation.auditor() : installation.analyst()).run(sql, format);
+      return (withPayloads ? installation.auditor() : installation.analyst())
+          .run(Sql.of(sql), format);
     } catch (ClickHouseException e) {
       throw e.isRejected() ? HooklineException.checkFailed(e.getMessage() + examples()) : e;
     }

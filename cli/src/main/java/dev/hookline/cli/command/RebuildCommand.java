@@ -25,15 +25,10 @@ import picocli.CommandLine.Option;
       "",
       "Use it after an upgrade that changes a provider, or if the audit reports object_difference."
           + " The job must be running, in the same version. If the command is interrupted, run it again.",
+      "The fields of --json: events, without_payload, unreadable, corrected, events_per_second.",
       "Exit code 0: done; 1: done, but some payloads are unreadable; 2: incomplete."
     })
-public final class RebuildCommand extends InstallationCommand {
-
-  @Option(
-      names = "--json",
-      description =
-          "Print one JSON object: events, without_payload, unreadable, corrected, events_per_second.")
-  private boolean json;
+public final class RebuildCommand extends JsonCommand {
 
   @Option(
       names = "--wait",
@@ -46,7 +41,7 @@ public final class RebuildCommand extends InstallationCommand {
     if (wait < 0) {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Installation installation = loadInstallation();
     JobBarrier job =
         JobBarrier.of(installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM);

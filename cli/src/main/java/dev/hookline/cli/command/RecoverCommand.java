@@ -37,9 +37,10 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "It removes no event, and deliveries may continue. If it is interrupted, run it again.",
+      "The fields of --json: backup, removed_duplicates, missing_from, missing_until, audit{}.",
       "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete."
     })
-public final class RecoverCommand extends InstallationCommand {
+public final class RecoverCommand extends JsonCommand {
 
   private static final String NO_GAP =
       "The stored events show no gap. But a record that Kafka lost before it was stored leaves no"
@@ -69,18 +70,12 @@ public final class RecoverCommand extends InstallationCommand {
           "How long the job may take to stop, to start, and to read Kafka. Default: ${DEFAULT-VALUE}.")
   private long wait = 3600;
 
-  @Option(
-      names = "--json",
-      description =
-          "Print one JSON object: backup, removed_duplicates, missing_from, missing_until, audit{}.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     if (wait < 1) {
       throw HooklineException.error("--wait must be 1 or more; got " + wait);
     }
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     Installation installation = loadInstallation();
     Migrations.apply(installation).forEach(terminal::log);
     Optional<Backup> backup =

@@ -1,6 +1,7 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static dev.hookline.importer.Payloads.object;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
@@ -23,24 +24,21 @@ import picocli.CommandLine.Option;
       "",
       "Exit code 1 if the job or a component other than Redis is not up, or if data is missing or wrong. Otherwise 0."
     })
-public final class StatusCommand extends InstallationCommand {
+public final class StatusCommand extends JsonCommand {
 
   @Option(names = "--all", description = "List every organisation, hook and secret.")
   private boolean all;
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  private boolean json;
-
   @Override
   public Integer call() {
-    Terminal terminal = context.terminal(json);
+    Terminal terminal = terminal();
     boolean named = installationOption.given(context).isPresent();
     Optional<LocalInstallation> local = named ? Optional.empty() : LocalInstallation.find(context);
     if (!named && local.isEmpty()) {
       terminal.print(
           "no stack is up in %s: '%s up --detach' starts one"
               .formatted(context.home(), CliContext.COMMAND));
-      terminal.result(JsonNodeFactory.instance.objectNode().put("up", false));
+      terminal.result(object("up", false));
       return ExitCode.CHECK_FAILED;
     }
     local

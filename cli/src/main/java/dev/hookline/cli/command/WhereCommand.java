@@ -8,8 +8,6 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.ParameterException;
 import dev.hookline.reports.search.Search;
@@ -33,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "",
       "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."
     })
-public final class WhereCommand extends InstallationCommand {
+public final class WhereCommand extends JsonCommand {
 
   @Parameters(
       paramLabel = "WHAT",
@@ -52,14 +50,11 @@ public final class WhereCommand extends InstallationCommand {
       description = "Time zone, such as Europe/Berlin. Default: ${DEFAULT-VALUE}.")
   private String tz;
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
-
   @Override
   public Integer call() {
     Installation installation = loadInstallation();
-    SearchResult result = search(installation.analyst());
-    Terminal terminal = context.terminal(json);
+    SearchResult result = search(installation);
+    Terminal terminal = terminal();
     String page =
         installation.console().map(URI::toString).orElse("") + "?page=delivery&org=" + org;
     for (SearchResult.Subject subject : result.subjects()) {
@@ -95,18 +90,14 @@ public final class WhereCommand extends InstallationCommand {
     return result.foundNothing() ? ExitCode.CHECK_FAILED : ExitCode.OK;
   }
 
-  private SearchResult search(ClickHouseClient clickhouse) {
-    KnownNames names = new KnownNames(clickhouse);
-    Instant now = Instant.now();
+  private SearchResult search(Installation installation) {
+    PanelFilter filter = FilterOptions.parse(installation, Map.of("org", org, "tz", tz));
+    org = filter.org();
+    String text = String.join(" ", words);
     try {
-      if (!org.isEmpty()) {
-        KnownNames.validate("org", org, names.organisations());
-      }
-      PanelFilter filter = PanelFilter.parse(Map.of("org", org, "tz", tz), names, now);
-      org = filter.org();
-      return Search.find(clickhouse, org, String.join(" ", words), filter.zone(), now);
+      return Search.find(installation.analyst(), org, text, filter.zone(), Instant.now());
     } catch (ParameterException e) {
-      throw HooklineException.error(("--" + e.getMessage()).replaceFirst("^--q ", "WHAT "), e);
+      throw HooklineException.error(e.getMessage().replaceFirst("^q ", "WHAT "), e);
     }
   }
 

@@ -183,8 +183,7 @@ public record Installation(
     return new Backups(requireWriter(), backup);
   }
 
-  /** Returns the writer's password, or fails if it is not set. */
-  public Secret requireWriterPassword() {
+  private Secret requireWriterPassword() {
     return require("clickhouse.writerPassword", clickhouse.writerPassword);
   }
 

@@ -134,11 +134,6 @@ public final class ClickHouseClient {
     return post(sql, format, Map.of("wait_end_of_query", "0")).body();
   }
 
-  /** Like {@link #run(Sql, String)}, for a statement without values. */
-  public InputStream run(String sql, String format) {
-    return run(Sql.of(sql), format);
-  }
-
   /** Runs one statement that has no result. */
   public void execute(Sql sql) {
     text(sql, "TSV");

@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). The cluster
- * has one job. Every request has a timeout. Thread-safe.
+ * has one job. Thread-safe.
+ *
+ * @param base such as {@code http://127.0.0.1:8082}
+ * @param timeout of each request
  */
-public final class FlinkClient {
+public record FlinkClient(URI base, Duration timeout) {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ERROR_LENGTH = 300;
@@ -39,18 +42,9 @@ public final class FlinkClient {
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Duration timeout;
-  private final URI base;
-
   /** Creates a client with a timeout of 10 s for each request. */
   public FlinkClient(URI base) {
     this(base, DEFAULT_TIMEOUT);
-  }
-
-  /** Creates a client for an address such as {@code http://127.0.0.1:8082}. */
-  public FlinkClient(URI base, Duration timeout) {
-    this.base = base;
-    this.timeout = timeout;
   }
 
   /**

@@ -41,7 +41,7 @@ class ClickHouseClientTest {
               "hookline_analyst",
               "secret-word",
               "hookline");
-      assertThatThrownBy(() -> client.run("SELECT 1", "TSV"))
+      assertThatThrownBy(() -> client.run(Sql.of("SELECT 1"), "TSV"))
           .isInstanceOf(HooklineException.class)
           .hasMessageContaining(message)
           .hasMessageNotContaining("secret-word")

@@ -26,18 +26,14 @@ import java.util.stream.Collectors;
  * <p>Before a rewrite reads a row, it aborts all other drafts of the table and completes all
  * journals. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
  */
-final class RowRewrite {
+record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
 
   /** In these engines a merge adds up the rows of one key, which changes their content. */
   private static final Pattern AGGREGATING_ENGINE =
       Pattern.compile("(Summing|Aggregating|Coalescing)MergeTree");
 
-  private final ClickHouseClient writer;
-  private final MergeTreeTable table;
-
-  RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
-    this.writer = writer.withTimeout(Replacements.MUTATION_TIMEOUT);
-    this.table = table;
+  RowRewrite {
+    writer = writer.withTimeout(Replacements.MUTATION_TIMEOUT);
   }
 
   /** Completes the rewrites that were committed by a sweep that is dead, or still active. */

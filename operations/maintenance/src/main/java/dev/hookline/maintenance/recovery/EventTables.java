@@ -8,7 +8,7 @@ import dev.hookline.schema.objects.ObjectTable;
 import java.util.List;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
-final class EventTables {
+record EventTables(ClickHouseClient writer) {
 
   private static final String DUPLICATES =
       """
@@ -31,12 +31,6 @@ final class EventTables {
 
   private static final String IS_ORPHAN =
       "sipHash64(org, source, event_id) NOT IN (SELECT sipHash64(org, source, event_id) FROM %s.normalized_events)";
-
-  private final ClickHouseClient writer;
-
-  EventTables(ClickHouseClient writer) {
-    this.writer = writer;
-  }
 
   /** Merges the partitions that hold an event twice, and returns how many rows that removed. */
   long removeDuplicates() {

@@ -38,43 +38,30 @@ import java.util.function.Consumer;
  *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
  * </ol>
  *
- * <p>After a failure or a kill at any step, run it again.
+ * <p>After a failure or a kill at any step, run it again. The schema and the topics must exist:
+ * migrate first.
+ *
+ * @param connections as for an audit
+ * @param erasures the caller must close this
+ * @param timeout how long the job may take to start and to read Kafka
+ * @param progress receives the current step
  */
-public final class Recovery {
+public record Recovery(
+    Connections connections,
+    ClickHouseClient writer,
+    Erasures erasures,
+    JobControl job,
+    Duration timeout,
+    Consumer<String> progress) {
 
   private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(10);
 
   /** Some statements read all payloads. */
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
 
-  private final Connections connections;
-  private final ClickHouseClient writer;
-  private final Erasures erasures;
-  private final JobControl job;
-  private final Duration timeout;
-  private final Consumer<String> progress;
-
-  /**
-   * Creates a recovery. The schema and the topics must exist: migrate first.
-   *
-   * @param connections as for an audit
-   * @param erasures the caller must close this
-   * @param timeout how long the job may take to start and to read Kafka
-   * @param progress receives the current step
-   */
-  public Recovery(
-      Connections connections,
-      ClickHouseClient writer,
-      Erasures erasures,
-      JobControl job,
-      Duration timeout,
-      Consumer<String> progress) {
-    this.connections = connections;
-    this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
-    this.erasures = erasures;
-    this.job = job;
-    this.timeout = timeout;
-    this.progress = progress;
+  /** Gives the writer a long timeout. */
+  public Recovery {
+    writer = writer.withTimeout(STATEMENT_TIMEOUT);
   }
 
   /**

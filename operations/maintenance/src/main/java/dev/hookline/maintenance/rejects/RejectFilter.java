@@ -24,6 +24,16 @@ public record RejectFilter(
   /** The maximum number of rejects that one command handles. */
   public static final int MAX_LIMIT = 10_000;
 
+  /** Within a partition the order is that of the log, which decides which duplicate counts. */
+  private static final String SELECTED =
+      """
+      v_rejected_events
+      WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String})
+          AND ({org:String} = '' OR org = {org:String})
+          AND if(empty({ids:Array(String)}), state = 'open',
+              has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset, extract(topic_id, '@.*'))))
+      ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32}""";
+
   private static final Pattern ID =
       Pattern.compile("(0|[1-9]\\d{0,8})/(0|[1-9]\\d{0,17})(@[0-9a-f]{8})?");
   private static final List<String> REASONS =
@@ -64,9 +74,10 @@ public record RejectFilter(
     }
   }
 
-  /** Binds the conditions. An empty value stands for any value. */
+  /** Replaces <code>${selected}</code> by the selected rejects. An empty value matches all. */
   Sql bindTo(String statement) {
     return Sql.of(statement)
+        .with("selected", SELECTED)
         .bind("topic", Topics.WEBHOOK_EVENTS)
         .bind("ids", ids)
         .bind("reason", reason.orElse(""))

@@ -24,8 +24,10 @@ import java.util.stream.Collectors;
 /**
  * Reads rejects and stores the decisions about them. Every method can throw {@link
  * HooklineException}.
+ *
+ * @param clickHouse the auditor's client can read, and the writer's can also write
  */
-public final class RejectTable {
+public record RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
 
   /** The state of a reject whose event is in the log again, or has a row. */
   static final String REPLAYED = "replayed";
@@ -33,40 +35,23 @@ public final class RejectTable {
   static final String DROPPED = "dropped";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Within a partition the order is that of the log, which decides which duplicate counts. */
   private static final String FIND =
       """
       SELECT kafka_partition, kafka_offset, state, reason, detail, org, source, event_id, event_type,
           delivery_id, hook_id, toUnixTimestamp64Milli(received_at) AS received_at_millis,
           content_hash, payload_size, topic_id, payload_expired, count() OVER () AS total
-      FROM v_rejected_events
-      WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
-          AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset, extract(topic_id, '@.*'))))
-      ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32}""";
+      FROM ${selected}""";
 
   private static final String COUNTED_HASHES =
       """
       SELECT concat(org, ':', source, ':', event_id) AS identity, content_hash FROM v_events
-      WHERE (org, source, event_id) IN (
-          SELECT org, source, event_id FROM v_rejected_events
-          WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
-              AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset, extract(topic_id, '@.*'))))
-          ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32})""";
+      WHERE (org, source, event_id) IN (SELECT org, source, event_id FROM ${selected})""";
   private static final String PAYLOAD =
       """
       SELECT payload FROM v_rejected_events_with_payloads
       WHERE topic = {topic:String} AND topic_id = {topic_id:String} AND payload IS NOT NULL
           AND kafka_partition = {partition:Int64} AND kafka_offset = {offset:Int64}
       LIMIT 1""";
-
-  private final ClickHouseClient clickHouse;
-  private final Consumer<String> warnings;
-
-  /** Opens the table. The auditor's client can read it, and the writer's can also write. */
-  public RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
-    this.clickHouse = clickHouse;
-    this.warnings = warnings;
-  }
 
   /**
    * Returns the selected rejects, and warns if the limit leaves rejects out. Fails if an id of the
