@@ -84,7 +84,7 @@ LEFT JOIN
             concat('waits for ', if(next_actor = 'author', 'its author', 'reviewers'), ' since ',
                 toString(toDate(assumeNotNull(waiting_since), {timezone:String}))))) AS top_reviews
     FROM v_review_queue(at = now())
-    WHERE org = {org:String}
+    WHERE org = {org:String} AND NOT is_inactive
     GROUP BY team
 ) AS team_reviews USING team
 LEFT JOIN

@@ -17,8 +17,6 @@ const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
 const NO_DATA_YET =
   "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
-/** How many cards fill the first screen. The next card must be wide, or it would change the last row. */
-const FIRST_SCREEN = { delivery: 6 };
 /** Former pages, and the pages that now have their content. */
 const MOVED = new Map([
   ["data", "pipeline"],
@@ -167,31 +165,24 @@ async function showSetupPage(org, isOutdated) {
   setText(scope, filter);
 }
 
-/** Loads and renders the first screen of panels, and then the panels below it. */
 async function showPanels(page, isOutdated) {
-  const split = FIRST_SCREEN[page] ?? Infinity;
   const isNewUrl = shownUrl !== requestedUrl;
-  const requests = pages.get(page).slice(0, split).map(loadPanel);
+  const requests = pages.get(page).map(loadPanel);
   // On an empty page, the findings do not wait for the slower panels.
   const first = await requests[0];
   const isEarly = first.panel.chart === "findings" && first.table && !content.hasChildNodes();
   if (isEarly && !isOutdated()) showCard(first);
-  const firstScreen = await Promise.all(requests);
+  const responses = await Promise.all(requests);
   if (isOutdated()) return;
-  const loaded = firstScreen.find((response) => response.table);
-  if (!loaded) throw firstScreen[0].error;
+  const loaded = responses.find((response) => response.table);
+  if (!loaded) throw first.error;
   if (shownUrl !== requestedUrl) showMessage(page);
   shownUrl = requestedUrl;
   setText(scope, loaded.filter);
-  const timeUnit = sharedTimeUnit(firstScreen);
-  firstScreen.forEach((response) => showCard({ ...response, timeUnit }));
-  content.classList.remove("outdated");
-  await sleep(20); // lets the browser paint
-  const belowFirstScreen = await Promise.all(pages.get(page).slice(split).map(loadPanel));
-  if (isOutdated()) return;
-  belowFirstScreen.forEach((response) => showCard({ ...response, timeUnit }));
+  const timeUnit = sharedTimeUnit(responses);
+  responses.forEach((response) => showCard({ ...response, timeUnit }));
   if (isNewUrl) scrollToAnchor();
-  const failed = [...firstScreen, ...belowFirstScreen].find((response) => response.error);
+  const failed = responses.find((response) => response.error);
   if (failed) throw failed.error;
 }
 

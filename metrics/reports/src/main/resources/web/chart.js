@@ -86,7 +86,7 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
     "div",
     { class: "bars" },
     keys.length > 0 && element("p", { class: "keys" }, keys),
-    folded(element("ol", { "aria-label": panel.title }, rows.map(rowView))),
+    folded(element("ol", { "aria-label": panel.title }, rows.map(rowView)), true),
   );
 }
 
@@ -192,6 +192,7 @@ function lineSeries(common, symbol, running) {
     symbol,
     symbolSize: data.length > 40 ? 5 : 9,
     showAllSymbol: true,
+    connectNulls: true,
   };
   if (!running) return line;
   const last = {
@@ -218,9 +219,11 @@ function options(panel, table, timeUnit) {
   const { columns, rows } = table;
   const scales = { SECONDS: timeUnit, WORKING_SECONDS: [3600, " h"], SHARE: [0.01, " %"] };
   const [divisor, unit] = scales[columns[1].unit] ?? [1, ""];
+  const axisName = unit || panel.title.toLowerCase().includes(panel.unit) ? "" : panel.unit;
   const isRunning = (row) =>
     table.running && columns[0].name === "period_start" && row === rows.length - 1;
   const running = isRunning(rows.length - 1);
+  const hasLegend = columns.length > 2;
   const hasTwoLegendRows = PHONE.matches && columns.length > 4;
   const text = { color: colour("muted") };
   const line = { lineStyle: { color: colour("line") } };
@@ -230,12 +233,12 @@ function options(panel, table, timeUnit) {
     grid: {
       left: 4,
       right: 10,
-      top: unit ? 12 : 28,
-      bottom: hasTwoLegendRows ? 78 : 60,
-      outerBounds: { left: 0, right: 0, top: 0, bottom: 24 },
+      top: axisName ? 28 : 12,
+      bottom: hasTwoLegendRows ? 78 : hasLegend ? 60 : 40,
+      outerBounds: { left: 0, right: 0, top: 0, bottom: hasLegend ? 24 : 0 },
     },
     legend: {
-      show: columns.length > 2 || columns[1].label !== panel.unit,
+      show: hasLegend,
       type: hasTwoLegendRows ? "plain" : "scroll",
       bottom: 2,
       padding: 0,
@@ -261,7 +264,7 @@ function options(panel, table, timeUnit) {
       axisLabel: { ...text, lineHeight: 14, ...labelLayout(table) },
     },
     yAxis: {
-      name: unit ? "" : panel.unit,
+      name: axisName,
       nameTextStyle: { ...text, align: "left" },
       nameGap: 10,
       splitNumber: 4,

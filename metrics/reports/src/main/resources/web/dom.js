@@ -16,7 +16,8 @@ export function element(tag, attributes = {}, ...children) {
 }
 
 /** Shows the first rows of a long table or list, and a button for the others. style.css repeats shownRows. */
-export function folded(list, { shownRows = 10, maxUnfoldedRows = 14 } = {}) {
+export function folded(list, isShort) {
+  const [shownRows, maxUnfoldedRows] = isShort ? [4, 5] : [10, 14];
   const count = list.querySelectorAll("tbody tr, li").length;
   if (count <= maxUnfoldedRows) return list;
   const more = `Show ${count - shownRows} more`;
@@ -25,7 +26,7 @@ export function folded(list, { shownRows = 10, maxUnfoldedRows = 14 } = {}) {
     { class: "more", "data-toggle": list.localName, "aria-expanded": "false" },
     more,
   );
-  const view = element("div", { class: "folded" }, list, button);
+  const view = element("div", { class: isShort ? "folded short" : "folded" }, list, button);
   button.addEventListener("click", () => {
     const isFolded = view.classList.toggle("folded");
     button.ariaExpanded = !isFolded;

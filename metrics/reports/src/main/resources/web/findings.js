@@ -1,7 +1,6 @@
 // Shows the panel findings: the sentences of each finding, its weekly values, and a link to its rows.
 import { capitalized, element, folded } from "./dom.js";
 
-const FIRST_FEW = { shownRows: 4, maxUnfoldedRows: 5 };
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
 const NOT_COMPUTED =
   "Nothing has been tested yet. The worker computes the findings once an hour, and 'hookline findings --refresh' computes them now.";
@@ -49,7 +48,7 @@ export function findingViews({ columns, rows }, link) {
       : `Nothing else ${NOT_TESTED}`;
   return [
     items.length > 0
-      ? folded(element("ol", {}, items), FIRST_FEW)
+      ? folded(element("ol", {}, items), true)
       : element("p", { class: "nothing" }, NONE),
     element("p", { class: "legend" }, coverage),
   ];
@@ -87,9 +86,9 @@ function findingView(finding, link) {
   );
 }
 
-/** Keeps a number and its unit on one line. */
+/** Keeps a value such as "4 d 22 h" on one line. */
 function withUnbrokenUnits(text) {
-  return text.replace(/(\d) (?=%|(d|h|min|s)\b)/g, "$1\u00a0");
+  return text.replace(/(?<=\d) (?=%|(d|h|min|s)\b)|(?<=\d [dh]) (?=\d)/g, "\u00a0");
 }
 
 /** Returns the URL of the dialog with a finding's rows. The page keeps its filters. */

@@ -42,7 +42,7 @@ function valueView({ value, text }, verdict) {
 /** Shows a finding with its two values. The arrow of a shift says whether the value rose or fell. */
 function findingView(verdict, metric, href, isRepeated) {
   if (!FINDINGS.includes(verdict?.value)) return null;
-  const [since, values] = verdict.text.split(": ");
+  const [since, values] = verdict.text.split(/: (?!.*: )/);
   const sign = { worse: 1, better: -1 }[verdict.value] * (/frequency/.test(metric) ? -1 : 1);
   return element(
     href ? "a" : "span",
@@ -75,6 +75,7 @@ export function metricCells({ columns, rows, running }, i) {
     ![false, "no known failure"].includes(phrase(row, i)) &&
     row.findIndex((_, n) => phrase(row, n) === phrase(row, i)) === i;
   const since = (row, n) => part(row, n, "verdict")?.text.split(": ")[0];
+  const style = `--value-width: ${Math.max(...rows.map((row) => row[i].text.length))}ch`;
   return (row) => {
     const [counts, verdict, trend] = ["counts", "verdict", "trend"].map((s) => part(row, i, s));
     const isRepeated = row.findIndex((_, n) => since(row, n) === since(row, i)) < i;
@@ -82,7 +83,7 @@ export function metricCells({ columns, rows, running }, i) {
     const shortCounts = counts.text.replace(/(?<=\d) deployments?$/, "");
     return element(
       "div",
-      { class: "metric", title: counts.text },
+      { class: "metric", title: counts.text, style },
       valueView(row[i], verdict),
       sparkline(trend?.value.slice(start) ?? [], running, 3) ||
         (hasNews(row) && element("span", { class: "label" }, shortCounts)),

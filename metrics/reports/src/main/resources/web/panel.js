@@ -7,6 +7,9 @@ import { headlineViews, metricLegend } from "./metric.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
 
+/** The first page is an overview, so its lists start with only a few rows. */
+const SHORT_LISTS = ["not-yet-live", "failed-deployments"];
+
 /**
  * Creates a panel's card. Without a table it shows "Not loaded".
  * link(details) returns the URL of the explanation. A report has no links. timeUnit is shared by the page's charts.
@@ -48,7 +51,7 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   } else if (panel.chart === "value") {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {
-    card.append(folded(tableView(shown, panel.title)));
+    card.append(folded(tableView(shown, panel.title), SHORT_LISTS.includes(panel.name)));
     card.append(metricLegend(card));
     if (panel.name === "teams") {
       card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));

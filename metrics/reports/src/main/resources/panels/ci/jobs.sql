@@ -2,8 +2,8 @@
 -- order: 450
 -- chart: table
 -- about: The flakiest, longest-waiting and slowest jobs come first. A failure is flaky if the job then passed on the same commit. The queue time is the wait for a runner. The other times are those of successful attempts. Attempts that were cancelled or skipped are left out. A job links to the run that shows its worst measure: the last flaky failure, the longest wait or the slowest run.
-SELECT job, workflow, repository, attempts, times[1] AS median_time_seconds, times[2] AS p90_seconds, median_queue_time_seconds,
-    flaky_failures, flaky_failures / attempts AS flaky_attempts_share, argMax(urls.url, version) AS url, all_rows
+SELECT job, workflow, repository, attempts, flaky_failures, flaky_failures / attempts AS flaky_attempts_share,
+    median_queue_time_seconds, times[1] AS median_time_seconds, times[2] AS p90_seconds, argMax(urls.url, version) AS url, all_rows
 FROM internal_job_urls AS urls
 JOIN
 (

@@ -1,5 +1,5 @@
 -- title: Merged, not yet live
--- order: 115
+-- order: 145
 -- chart: table
 -- about: Changes that wait for a deployment now, the oldest first. No known production deployment contains them. The time range does not apply. Reverted changes and services that never deployed are left out. If a change waits for several services, the last deployment shown is the oldest of theirs.
 WITH (

@@ -1,7 +1,7 @@
--- title: Deliveries at the provider
+-- title: Checks for missed deliveries
 -- order: 640
 -- chart: table
--- about: The hooks that were checked for missed deliveries. "hookline reconcile" checks each hook. A hook without a row was never checked.
+-- about: Each row is a webhook at its provider. "hookline reconcile" checks each hook. A hook without a row was never checked.
 SELECT source, hook, complete_from, complete_until, missing, redelivered, expired
 FROM v_completeness
 WHERE org = {org:String}

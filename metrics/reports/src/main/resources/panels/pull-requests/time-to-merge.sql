@@ -2,9 +2,9 @@
 -- order: 230
 -- chart: line
 -- unit: time
--- about: Working hours from ready for review to the merge. The calendar median also counts the time outside the catalog's working_hours.
+-- about: Working hours from ready for review to the merge. The catalog's working_hours say which hours count.
 -- explains: time-to-merge
-SELECT p.period_start AS period_start, median_working_seconds, p90_working_seconds, calendar_median_seconds
+SELECT p.period_start AS period_start, median_working_seconds, p90_working_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p
 LEFT JOIN
@@ -12,8 +12,7 @@ LEFT JOIN
     SELECT
         toDate(dateTrunc({period:String}, merged_at, {tz:String})) AS period_start,
         quantileExactInclusive(0.5)(pickup_working_seconds + review_working_seconds) AS median_working_seconds,
-        quantileExactInclusive(0.9)(pickup_working_seconds + review_working_seconds) AS p90_working_seconds,
-        quantileExactInclusive(0.5)(pickup_seconds + review_seconds) AS calendar_median_seconds
+        quantileExactInclusive(0.9)(pickup_working_seconds + review_working_seconds) AS p90_working_seconds
     FROM v_pull_requests
     WHERE org = {org:String} AND author_kind <> 'bot'
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}

@@ -309,6 +309,8 @@ abstract class CommentChecks extends RuleFixture {
             .replace("due_at AS at", "now() - INTERVAL 1 HOUR AS at")
             .replace("-- complete: true\n", ""));
     shop.pullRequest(ada, minutesAgo(60), "<!channel>", shop.commit(ada, minutesAgo(70), "a"));
+    shop.pullRequest(
+        ada, minutesAgo(60_000), "Inactive", shop.commit(ada, minutesAgo(60_010), "b"));
     receive();
     catalog(
         "{'services': {'cart': {'repository': 'acme/shop', 'team': 'web'}}, 'teams': {'web': ['ada']}, 'people': {'ada': ['github:ada']}}");
@@ -337,7 +339,7 @@ abstract class CommentChecks extends RuleFixture {
                         "• Since May, cart is slow. Also slower: team web.",
                         "1 pull request for reviewers",
                         "acme/shop#1")
-                    .doesNotContain("<!channel>", "ada", "An effect"))
+                    .doesNotContain("<!channel>", "ada", "An effect", "Inactive"))
         .anySatisfy(
             text -> assertThat(text).contains("digest of team web").doesNotContain("Elsewhere"));
     catalog(

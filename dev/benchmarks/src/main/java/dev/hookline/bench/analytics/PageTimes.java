@@ -23,22 +23,20 @@ import java.util.concurrent.Executors;
 record PageTimes(URI console, Report report) {
   private static final int GOAL_MILLIS = 1_000;
   private static final int BROWSER_CONNECTIONS = 6;
-  private static final int FIRST_SCREEN_OF_DELIVERY = 6;
   private static final String THREE_MONTHS = "from=2025-12-01&to=2026-03-01";
 
   void measure() {
     for (Map.Entry<String, List<PanelHeader>> page : PanelHeader.byPage().entrySet()) {
       List<String> panels =
           page.getValue().stream().map(panel -> "panel?name=" + panel.name()).toList();
-      int split = page.getKey().equals("delivery") ? FIRST_SCREEN_OF_DELIVERY : panels.size();
-      measurePage(page.getKey(), panels.subList(0, split), panels.subList(split, panels.size()));
+      measurePage(page.getKey(), panels);
     }
-    measurePage("setup", List.of("setup", "assumptions"), List.of());
+    measurePage("setup", List.of("setup", "assumptions"));
   }
 
-  private void measurePage(String name, List<String> firstScreen, List<String> rest) {
+  private void measurePage(String name, List<String> requests) {
     List<List<String>> batches =
-        List.of(List.of("choices", "pages"), firstScreen, rest, List.of("pipeline"));
+        List.of(List.of("choices", "pages"), requests, List.of("pipeline"));
     ExecutorService connections = Executors.newFixedThreadPool(BROWSER_CONNECTIONS);
     Map<String, Double> lastMillis = new ConcurrentHashMap<>();
     try {

@@ -117,7 +117,7 @@ public record ResultTable(
     if (name.equals("pickup_seconds")) {
       return "wait for the first review";
     }
-    return name.replaceFirst("_(working_seconds|seconds|share)$", "")
+    return name.replaceFirst("_(working_seconds|seconds|share)$|_login(?=s?$)", "")
         .replaceFirst("^p([89]0)$", "$1th percentile")
         .replace('_', ' ');
   }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 /** The one unit in which a tile or a column writes its values, so that they compare at a glance. */
 record Scale(double size, String suffix) {
   static final Scale PER_WEEK = new Scale(1, " a week");
+  static final Scale WORKING_HOURS = new Scale(3_600, " working h");
 
   /** Chooses the unit that suits the median of the known values. */
   static Scale of(ColumnUnit unit, Stream<JsonNode> values) {
@@ -18,8 +19,7 @@ record Scale(double size, String suffix) {
     return switch (unit) {
       case NUMBER -> new Scale(1, "");
       case SHARE -> new Scale(0.01, " %");
-      case WORKING_SECONDS ->
-          median < 3_600 ? new Scale(60, " working min") : new Scale(3_600, " working h");
+      case WORKING_SECONDS -> median < 3_600 ? new Scale(60, " working min") : WORKING_HOURS;
       case SECONDS -> {
         if (median < 3_600) {
           yield median < 60 ? new Scale(1, " s") : new Scale(60, " min");

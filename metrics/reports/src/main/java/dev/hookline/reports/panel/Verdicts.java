@@ -11,20 +11,24 @@ import java.util.stream.Stream;
  * What the findings say about the metrics of services, teams or the organisation.
  *
  * <p>A verdict's value is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or
- * {@code too little data}. Only a finding is written out, with its date and its two values.
+ * {@code too little data}. Only a finding is written out, with its two values. An effect has no
+ * date of its own: it has that of its main finding, or names that finding's service.
  */
 final class Verdicts {
   // The last row of a metric wins. A range that ends before a shift or the tested weeks has no row.
   private static final String QUERY =
       """
-      SELECT subject, metric, verdict, day, previous_value, value FROM (
-        SELECT subject_kind, subject, metric, verdict, '' AS day, NULL AS previous_value, NULL AS value
+      SELECT subject, metric, verdict, origin, previous_value, value FROM (
+        SELECT subject_kind, subject, metric, verdict, '' AS origin, NULL AS previous_value, NULL AS value
         FROM internal_series
         WHERE org = {org:String} AND verdict <> 'shift' AND computed_at - toIntervalWeek(26) < {to:DateTime64(3, 'UTC')}
         UNION ALL
         SELECT subject_kind, subject, metric, multiIf(kind = 'stall', 'stalled', is_worse, 'worse', 'better') AS verdict,
-          trimLeft(formatDateTime(since_day, '%e %b')), previous_value, value
-        FROM internal_findings(org = {org:String}, tz = {tz:String})
+          if(main.1 = subject_kind, concat('since ', trimLeft(formatDateTime(main.3, '%e %b'))), concat('with ', main.2)),
+          previous_value, value
+        FROM (
+          SELECT *, argMin((subject_kind, subject, since_day), position) OVER (PARTITION BY main_position) AS main
+          FROM internal_findings(org = {org:String}, tz = {tz:String}))
         WHERE kind IN ('shift', 'stall') AND since_day + (kind = 'stall') <= toDate({to:DateTime64(3, 'UTC')} - toIntervalSecond(1), {tz:String}))
       WHERE subject_kind = {kind:String}
       ORDER BY indexOf(['better', 'worse', 'stalled'], verdict)
@@ -68,7 +72,7 @@ final class Verdicts {
   /** Puts a verdict into words. The two values of a stall are its gap and the usual gap. */
   static Cell cell(JsonNode row, Scale scale) {
     String verdict = row.path("verdict").asText();
-    String since = verdict + " since " + row.path("day").asText();
+    String since = verdict + " " + row.path("origin").asText();
     JsonNode from = row.path("previous_value");
     JsonNode to = row.path("value");
     Scale gap = Scale.of(ColumnUnit.SECONDS, Stream.of(to));

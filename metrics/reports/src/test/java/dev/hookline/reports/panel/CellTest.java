@@ -42,6 +42,13 @@ class CellTest {
   }
 
   @Test
+  void aColumnOfWorkingTimeHasOneUnit() throws Exception {
+    assertThat(Cell.of(json("1800"), ColumnUnit.WORKING_SECONDS).text()).isEqualTo("0.5 working h");
+    assertThat(Cell.of(json("183600"), ColumnUnit.WORKING_SECONDS).text())
+        .isEqualTo("51 working h");
+  }
+
+  @Test
   void writesTimesInTheZoneAndDatesAsTheyAre() throws Exception {
     assertThat(text("\"2026-03-02 18:30:00.000\"", "Nullable(DateTime64(3, 'UTC'))"))
         .isEqualTo("2026-03-03 00:00");

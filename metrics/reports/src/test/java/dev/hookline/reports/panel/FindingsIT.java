@@ -2,6 +2,7 @@ package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
@@ -81,6 +82,9 @@ class FindingsIT {
                   finding.matches("(payments|finance) .*|warehouse . shift . deployment-f.*"));
     }
     PanelFilter filter = PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY);
+    JsonNode teamVerdict = new Verdicts(client, filter, "team").of("finance").get("lead-time");
+    assertThat(Verdicts.cell(teamVerdict, Scale.PER_WEEK).text())
+        .startsWith("worse with payments:");
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
         .extracting(WordList::id)
         .doesNotContain("robots", "repositories", "pushes", "owners");
