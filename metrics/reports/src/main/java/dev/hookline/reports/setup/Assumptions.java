@@ -49,7 +49,8 @@ public record Assumptions(
             AsyncQuery.start(guesses::readRobots),
             AsyncQuery.start(guesses::readRepositories),
             AsyncQuery.start(guesses::readPushes),
-            AsyncQuery.start(guesses::readOwners));
+            AsyncQuery.start(guesses::readOwners),
+            AsyncQuery.start(new ActiveHours(source)::read));
     return new Assumptions(
         filter.toString(),
         !source.applied().json().isEmpty(),

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * One organisation has a doubtful word of each kind; see words.sql. The last test corrects them.
@@ -261,6 +263,37 @@ class AssumptionsIT {
     assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("3", "4");
     assertThat(warnings("dora", filter))
         .noneMatch(text -> text.matches(".*(classifies|affected service).*"));
+  }
+
+  /** Each account is active for some hours from a UTC hour, on Sunday to Thursday. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          office | 6 | 4  | 8  | {days: [mon, tue, wed, thu, sun], from: "09:30", to: "17:30", timezone: Asia/Kolkata}
+          night  | 6 | 16 | 8  | {days: [mon, tue, wed, thu, sun], from: "21:30", to: "05:30", timezone: Asia/Kolkata}
+          global | 6 | 0  | 20 |
+          tiny   | 2 | 4  | 8  |
+          """)
+  void suggestsWorkingHoursOnlyIfTheActivityShowsThem(
+      String org, int accounts, int start, int length, String expected) {
+    String insert =
+        """
+        INSERT INTO employee_metrics_hourly (org, source, person_id, hour, events, version)
+        SELECT {org:String}, 'github', toString(p.number), toDateTime('2026-02-01', 'UTC') + 3600 * h.number AS hour, 1, 1
+        FROM numbers(24 * 42) AS h, numbers({accounts:UInt8}) AS p
+        WHERE toDayOfWeek(hour) NOT IN (5, 6) AND toHour(hour) - {start:UInt8} BETWEEN 0 AND {length:UInt8} - 1
+        """;
+    Map<String, Object> values =
+        Map.of("org", org, "accounts", accounts, "start", start, "length", length);
+    database.writer().execute(Sql.of(insert).bindAll(values));
+    new SimulatedDatabase(database.writer()).applyCatalog(org, "{\"timezone\": \"Asia/Kolkata\"}");
+    PanelFilter filter = PanelFilter.of(org, Instant.parse("2026-01-01T00:00:00Z"), NOW);
+
+    assertThat(words(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN)))
+        .extracting(word -> word.edits().get(0).yaml())
+        .isEqualTo(expected == null ? List.of() : List.of("working_hours: " + expected));
   }
 
   /**
