@@ -28,7 +28,13 @@ function arrow(figures) {
     Object.entries(figures).map(([name, text]) => {
       const [prefix, suffix] = text.split("{}");
       const figure = element("strong", { "data-figure": name }, "–");
-      return element("span", {}, prefix, figure, element("span", { "data-plural": suffix }, suffix));
+      return element(
+        "span",
+        {},
+        prefix,
+        figure,
+        element("span", { "data-plural": suffix }, suffix),
+      );
     }),
   );
 }
