@@ -234,7 +234,7 @@ function options(panel, table, timeUnit) {
       left: 4,
       right: 10,
       top: axisName ? 28 : 12,
-      bottom: hasTwoLegendRows ? 78 : hasLegend ? 60 : 40,
+      bottom: 40 + (hasLegend ? 20 : 0) + (hasTwoLegendRows ? 18 : 0),
       outerBounds: { left: 0, right: 0, top: 0, bottom: hasLegend ? 24 : 0 },
     },
     legend: {

@@ -63,7 +63,7 @@ public final class PanelCommand extends JsonCommand {
       PanelReader reader = new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE);
       ResultTable table = reader.panel(panel, panelFilter);
       terminal.printLine(panel.title() + " · " + panelFilter);
-      terminal.printLine(panel.about());
+      terminal.printLine(panel.caption());
       terminal.print("");
       terminal.printTable(TextTable.of(table), "no data");
       // On the page, a chart of delivery stands below the notes of the DORA metrics.

@@ -104,6 +104,11 @@ public record Panel(
         header.sql());
   }
 
+  /** Returns the first sentence of {@link #about}. */
+  public String caption() {
+    return about.split("(?<=\\.) ", 2)[0];
+  }
+
   /** Returns the names of the parameters that the query uses. */
   public Set<String> parameters() {
     return parametersOf(sql);

@@ -44,7 +44,7 @@ class PanelsTest {
   @Test
   void everyCaptionFitsOnOneLine() {
     assertThat(Panels.all().values())
-        .extracting(panel -> panel.about().split("(?<=\\.) ", 2)[0])
+        .extracting(Panel::caption)
         .allSatisfy(
             caption ->
                 assertThat(caption)
