@@ -162,7 +162,7 @@ abstract class FindingChecks {
 
   private void closeDialog(String expectedQuery) {
     browser.click("dialog button");
-    browser.awaitTrue("location.search === '%s'".formatted(expectedQuery));
+    browser.awaitTrue("location.search === '%s&to=%s'".formatted(expectedQuery, console.to()));
   }
 
   private void compute(String... findings) {
