@@ -322,7 +322,7 @@ services:
 
   # In memory only: what is lost with it is saved work. When full it refuses claims instead of forgetting some.
   redis:
-    image: redis:8.2.2
+    image: redis:8.2.11
     mem_limit: 256m  # maxmemory 128m
     healthcheck:
       <<: *health

@@ -13,14 +13,14 @@ WORKDIR /hookline
 COPY . .
 RUN MAVEN_ARGS="-pl dev/simulator/commands -am" ./hookline build
 
-FROM eclipse-temurin:17.0.16_8-jre-jammy AS gateway
+FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
-FROM eclipse-temurin:17.0.16_8-jre-jammy AS worker
+FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker
 COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
 COPY conf/rules /opt/hookline/rules
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
@@ -29,14 +29,14 @@ WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/worker.yaml"]
 
-FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
+FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS console
 COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
 
-FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
+FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
 COPY conf/compose.yaml /etc/hookline/installation.yaml
