@@ -85,6 +85,7 @@ x-command: &command
     HOOKLINE_BACKUP_ACCESS_KEY_ID: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
     HOOKLINE_BACKUP_SECRET_ACCESS_KEY: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
     HOOKLINE_ERASURE_DIR: /var/lib/hookline/erasures
+    HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
@@ -95,6 +96,7 @@ x-command: &command
     - ./conf/rules:/opt/hookline/conf/rules:ro
     - ./conf/tables:/etc/hookline/tables:ro
     - ./conf/demo-catalog.yaml:/opt/hookline/conf/demo-catalog.yaml:ro
+    - connections:/var/lib/hookline/connections
     - erasures:/var/lib/hookline/erasures
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
 
@@ -111,6 +113,7 @@ services:
     stop_grace_period: 30s
     environment:
       HOOKLINE_LISTEN_HOST: 0.0.0.0
+      HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
       HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
       HOOKLINE_DURABILITY: "${HOOKLINE_DURABILITY:-}"
@@ -123,6 +126,7 @@ services:
       HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
       HOOKLINE_GIT_SECRET: "${HOOKLINE_GIT_SECRET:-}"
     volumes:
+      - connections:/var/lib/hookline/connections:ro
       - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
     ports:
@@ -202,7 +206,8 @@ services:
     profiles: [commands]
     restart: "no"
 
-  # Computes the facts of the metrics. Alerts need HOOKLINE_OUTBOX, and reconcile needs HOOKLINE_ORG and a token: see .env.example.
+  # Computes the facts of the metrics, and imports and reconciles the connections. Alerts need HOOKLINE_OUTBOX.
+  # One only: two could count a GitLab event twice.
   worker:
     <<: *ours
     image: hookline/worker:local
@@ -218,6 +223,8 @@ services:
       _JAVA_OPTIONS: "-Xmx${HOOKLINE_WORKER_HEAP:-1g}"
       HOOKLINE_WORKER_HOST: 0.0.0.0
       HOOKLINE_GATEWAY: http://gateway:8080
+      HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
+      HOOKLINE_IMPORT_INTERVAL: "${HOOKLINE_IMPORT_INTERVAL:-}"
       HOOKLINE_IMPORT_SECRET: "${HOOKLINE_IMPORT_SECRET:-}"
       HOOKLINE_RECONCILE_GITLAB_SECRET: "${HOOKLINE_RECONCILE_GITLAB_SECRET:-}"
       HOOKLINE_PAYLOAD_RETENTION: "${HOOKLINE_PAYLOAD_RETENTION:-}"
@@ -260,6 +267,8 @@ services:
       - ./conf/worker.yaml:/etc/hookline/worker.yaml:ro
       - ./conf/apis.yaml:/etc/hookline/apis.yaml:ro
       - ./conf/rules:/etc/hookline/rules:ro
+      # writable for the journals of the imports
+      - connections:/var/lib/hookline/connections
       - erasures:/var/lib/hookline/erasures
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
     ports:
@@ -361,5 +370,6 @@ volumes:
   clickhouse-data:
   clickhouse-backups:
   postgres-data:
+  connections:
   erasures:
   flink-state:

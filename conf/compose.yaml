@@ -36,5 +36,7 @@ erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"
 worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
+# the directory of `connect`, if the gateway and the worker read it
+connectionStore: "${HOOKLINE_CONNECTIONS:-}"
 # has the secrets that sign what `send` and `demo` send
 gatewayConfig: "${HOOKLINE_GATEWAY_CONFIG:-demo.yaml}"

@@ -1,7 +1,7 @@
 # The worker's settings (docs/operate/operations.md#the-worker).
 # It keeps the facts current and audits new events, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
-# With a token in apis.yaml it requests missed deliveries from GitHub.
+# It imports and reconciles the connections. A token in apis.yaml also makes a connection, until 0.4.0.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
@@ -29,7 +29,7 @@ backup:
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
   # how many chains stay in a folder on this machine; 0 keeps all
   keep: "${HOOKLINE_BACKUP_KEEP:-4}"
-# What `hookline connect` has stored (docs/connect/providers.md). The worker imports and reconciles each GitHub in it.
+# What `hookline connect` has stored (docs/connect/providers.md). The worker imports and reconciles each GitHub and GitLab in it.
 connections: "${HOOKLINE_CONNECTIONS:-}"
 imports:
   gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"

@@ -15,6 +15,8 @@ RUN MAVEN_ARGS="-pl dev/simulator/commands -am" ./hookline build
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
+# A new volume gets its owner from the first image that mounts it.
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
@@ -23,7 +25,7 @@ ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker
 COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
 COPY conf/rules /opt/hookline/rules
-RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
@@ -38,7 +40,7 @@ ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
-RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 COPY conf/compose.yaml /etc/hookline/installation.yaml
 COPY conf/apis.yaml /opt/hookline/conf/
 COPY conf/rules /opt/hookline/rules

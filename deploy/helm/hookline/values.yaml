@@ -12,6 +12,9 @@ image:
 # The Secret with the passwords. Each pod gets only the keys that it needs.
 secret: hookline
 
+# The Secret with the files of `hookline connect`, such as the key my-company.github.yaml. It need not exist yet.
+connections: hookline-connections
+
 kafka:
   # Required. host:port, separated by commas.
   bootstrapServers: ""
@@ -105,7 +108,10 @@ worker:
   # docs/read/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
   settings: {}
   # For reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
+  # From 0.4.0 on, only the commands read it. Use `connections`.
   apis: {}
+  # An existing PersistentVolumeClaim for the journals of the imports. Without it, each new pod reads the whole history again.
+  journalsClaim: ""
   # Rules in place of the shipped ones, by file name: --set-file 'worker.rules.mine\.sql=mine.sql'
   rules: {}
   # null: the image's 1024. A very large repository needs more. Raise the memory in `resources` with it.

@@ -31,7 +31,7 @@ automountServiceAccountToken: {{ has (last .) (list "jobmanager" "taskmanager") 
 securityContext:
   runAsNonRoot: true
   seccompProfile: {type: RuntimeDefault}
-  {{- if eq (last .) "cli" }}
+  {{- if has (last .) (list "cli" "worker") }}
   fsGroup: 10001
   fsGroupChangePolicy: OnRootMismatch
   {{- end }}
@@ -99,6 +99,11 @@ securityContext:
 {{- range $.Values.volumes }}
 - {{ toJson . }}
 {{- end }}
+{{- end }}
+
+{{/* $: the Secret with the connections. It may be created later, and running pods see its changes. */}}
+{{- define "hookline.connectionsVolume" -}}
+- {name: connection-files, secret: {secretName: {{ .Values.connections | default "hookline-connections" | quote }}, optional: true}}
 {{- end }}
 
 {{/* The action of a probe. A JVM on a busy node gets 5 minutes to start. */}}

@@ -91,7 +91,9 @@ redis:
 listen: 0.0.0.0:8084
 flink: http://{{ .Release.Name }}-jobmanager:8081
 rules: {{ empty .Values.worker.rules | ternary "/opt/hookline/rules" "/etc/hookline-rules" }}
+connections: /etc/hookline-connections
 imports:
+  journals: /var/lib/hookline-journals
   gateway: http://{{ .Release.Name }}-gateway:8080
 destinations:
   team: {template: slack}
@@ -130,6 +132,7 @@ admin: http://{{ .Release.Name }}-admin:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084
 gatewayConfig: gateway.yaml
+connectionStore: /etc/hookline-connections
 tables: /etc/hookline-tables
 erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"

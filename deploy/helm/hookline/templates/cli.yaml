@@ -37,12 +37,14 @@ spec:
           {{- include "hookline.container" (list $ "cli" .Values.cli.resources) | nindent 10 }}
           command: [sleep, infinity]
           env:
+            - {name: HOOKLINE_CONNECTIONS, value: /etc/hookline-connections}
             {{- include "hookline.env" (list $
                   "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD"
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD" "HOOKLINE_OUTBOX_PASSWORD?"
                   "HOOKLINE_ERASURE_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?") | indent 12 }}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
+            - {name: connection-files, mountPath: /etc/hookline-connections, readOnly: true}
             # where `alerts`, `import` and `reconcile` look for worker.yaml and apis.yaml
             - {name: settings, mountPath: /opt/hookline/conf, readOnly: true}
             - {name: rules, mountPath: /etc/hookline-rules, readOnly: true}
@@ -52,6 +54,7 @@ spec:
             {{- end }}
       volumes:
         {{- include "hookline.volumes" (list $ (list "cli" "gateway" "worker") (list .Values.gateway.secret .Values.worker.secret .Values.kafka.secret)) | nindent 8 }}
+        {{- include "hookline.connectionsVolume" $ | nindent 8 }}
         - {name: rules, configMap: {name: {{ .Release.Name }}-rules}}
         - {name: tables, configMap: {name: {{ .Release.Name }}-tables}}
         {{- with .Values.cli.erasuresClaim }}

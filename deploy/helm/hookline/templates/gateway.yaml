@@ -39,6 +39,7 @@ spec:
         - name: gateway
           {{- include "hookline.container" (list $ "gateway" .Values.gateway.resources) | nindent 10 }}
           env:
+            - {name: HOOKLINE_CONNECTIONS, value: /etc/hookline-connections}
             {{- include "hookline.env" (list $ "HOOKLINE_REDIS_PASSWORD?" "HOOKLINE_OUTBOX_PASSWORD?") | indent 12 }}
             {{- with .Values.gateway.heapMiB }}
             {{- include "hookline.heap" . | nindent 12 }}
@@ -53,8 +54,10 @@ spec:
             preStop: {exec: {command: [sleep, "10"]}}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
+            - {name: connection-files, mountPath: /etc/hookline-connections, readOnly: true}
       volumes:
         {{- include "hookline.volumes" (list $ (list "gateway") (list .Values.gateway.secret .Values.kafka.secret)) | nindent 8 }}
+        {{- include "hookline.connectionsVolume" $ | nindent 8 }}
 ---
 apiVersion: v1
 kind: Service

@@ -21,7 +21,9 @@ kind: Deployment
 metadata:
   {{- include "hookline.metadata" $this | nindent 2 }}
 spec:
+  # Two workers could count a GitLab event twice, so the old pod ends before the new one starts.
   replicas: 1
+  strategy: {type: Recreate}
   selector:
     matchLabels:
       {{- include "hookline.selector" $this | nindent 6 }}
@@ -48,10 +50,18 @@ spec:
           {{- include "hookline.probes" "httpGet: {path: /livez, port: web}" | nindent 10 }}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
+            - {name: connection-files, mountPath: /etc/hookline-connections, readOnly: true}
             - {name: rules, mountPath: /etc/hookline-rules, readOnly: true}
+            - {name: import-journals, mountPath: /var/lib/hookline-journals}
       volumes:
         {{- include "hookline.volumes" (list $ (list "worker") (list .Values.worker.secret .Values.kafka.secret)) | nindent 8 }}
+        {{- include "hookline.connectionsVolume" $ | nindent 8 }}
         - {name: rules, configMap: {name: {{ .Release.Name }}-rules}}
+        {{- with .Values.worker.journalsClaim }}
+        - {name: import-journals, persistentVolumeClaim: {claimName: {{ quote . }}}}
+        {{- else }}
+        - {name: import-journals, emptyDir: {}}
+        {{- end }}
 ---
 apiVersion: v1
 kind: Service

@@ -1,5 +1,6 @@
 # ChartTest's values, over deploy/helm/example-values.yaml.
 image: {tag: "1", pullSecrets: [images]}
+connections: providers
 kafka: {secret: kafka}
 clickhouse: {database: metrics, migrationUser: admin, cluster: main, tables: {mine.sql: SELECT 1}}
 redis: {user: hookline}
@@ -23,6 +24,7 @@ worker:
   secret: tokens
   settings: {payloadRetention: 90d, destinations: {team: {url: "${file:slack}"}}}
   apis: {org: my-company, github: {token: "${file:github}"}}
+  journalsClaim: journals
   heapMiB: 2048
   rules: {mine.sql: SELECT 1}
 console:

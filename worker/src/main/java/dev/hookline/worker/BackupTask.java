@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Does what {@code hookline backup} does, whenever the newest backup is older than the interval. It
- * keeps no schedule of its own, so a restart or a second worker neither skips nor repeats a backup.
+ * keeps no schedule of its own, so a restart neither skips nor repeats a backup.
  */
 final class BackupTask implements PeriodicTask {
 

@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
@@ -8,14 +7,12 @@ import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.provider.gitlab.GitLabProvider;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,14 +21,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the tasks of each connected GitHub and GitLab: its import, the fetch of real parents, and
- * reconcile if it has a webhook. They start, restart and stop as the connection's file appears,
- * changes and disappears.
+ * Runs the tasks of each connection: its import, reconcile and the fetch of commits. They start,
+ * restart and stop as the connection appears, changes and disappears. A file replaces the variables
+ * of the same organisation and source, so that no task runs twice.
  */
 final class ConnectionTasks implements PeriodicTask {
 
@@ -40,131 +38,97 @@ final class ConnectionTasks implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionTasks.class);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
-  private record Running(Instant writtenAt, List<TaskRunner> runners) {}
-
   private final WorkerConfig config;
-  private final ConnectionStore store;
+  private final List<ApiConnection> variables;
   private final JobWait job;
-  private final Map<ConnectionStore.Key, Running> running = new ConcurrentHashMap<>();
+  private final Map<ApiConnection, List<TaskRunner>> running = new ConcurrentHashMap<>();
 
   /** They outlive a restart of the tasks, because an interrupted round may still be sending. */
   private final Map<ConnectionStore.Key, Lock> locks = new ConcurrentHashMap<>();
 
   private String warning = "";
 
-  ConnectionTasks(WorkerConfig config, ConnectionStore store, Optional<OutboxDatabase> outbox) {
+  ConnectionTasks(WorkerConfig config, List<ApiConnection> variables, JobWait job) {
     this.config = config;
-    this.store = store;
-    this.job = new AcceptedEventsWait(config, outbox);
+    this.variables = variables;
+    this.job = job;
   }
 
   @Override
   public void runOnce() {
-    List<ConnectionStore.Key> keys =
-        store.keys().stream()
-            .filter(
-                key ->
-                    key.source().equals(GitHubProvider.NAME)
-                        || key.source().equals(GitLabProvider.NAME)
-                        || key.source().equals(GiteaProvider.NAME))
-            .toList();
-    for (ConnectionStore.Key key : List.copyOf(running.keySet())) {
-      if (!keys.contains(key) || !store.writtenAt(key).equals(running.get(key).writtenAt())) {
-        running.remove(key).runners().forEach(TaskRunner::close);
-      }
-    }
+    Map<ConnectionStore.Key, ApiConnection> connections = new HashMap<>();
+    variables.forEach(connection -> connections.put(connection.key(), connection));
     warning = "";
-    for (ConnectionStore.Key key : keys) {
+    Optional<ConnectionStore> store = config.connections().map(ConnectionStore::new);
+    for (ConnectionStore.Key key : store.map(ConnectionStore::keys).orElse(List.of())) {
       try {
-        running.computeIfAbsent(key, this::start);
+        ApiConnection.ofFile(store.get(), key).ifPresent(file -> connections.put(key, file));
       } catch (SettingException e) {
         warning = e.getMessage();
       }
     }
+    for (ApiConnection connection : List.copyOf(running.keySet())) {
+      if (!connection.equals(connections.get(connection.key()))) {
+        running.remove(connection).forEach(TaskRunner::close);
+      }
+    }
+    for (ApiConnection connection : connections.values()) {
+      running.computeIfAbsent(connection, this::start);
+    }
   }
 
-  private Running start(ConnectionStore.Key key) {
-    Instant writtenAt = store.writtenAt(key);
-    if (key.source().equals(GiteaProvider.NAME)) {
-      return new Running(writtenAt, startGitea(key));
+  private List<TaskRunner> start(ApiConnection connection) {
+    String org = connection.key().org();
+    Optional<Secret> secret = connection.secret();
+    boolean isFile = connection.connectedAt().isPresent();
+    String source = connection.key().source();
+    String suffix =
+        (source.equals(GitHubProvider.NAME) ? "" : "-" + source) + (isFile ? "-" + org : "");
+    if (connection.api() instanceof ApiConfig.Gitea gitea) {
+      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitea(config, org, gitea, secret.get());
+      return List.of(new TaskRunner("commits" + suffix, task, ParentsTask.GITEA_INTERVAL));
     }
-    ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
-    if (key.source().equals(GitLabProvider.NAME)) {
-      return new Running(writtenAt, startGitLab(key, webhook));
-    }
-    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
     List<TaskRunner> runners = new ArrayList<>();
-    runners.add(
-        new TaskRunner(
-            "import-" + key.org(), () -> importTask(key, webhook), ImportTask.POLL_INTERVAL));
-    runners.add(
-        new TaskRunner(
-            "parents-" + key.org(),
-            () -> ParentsTask.ofGitHub(config, key.org(), github, webhook.secrets().get(0)),
-            ParentsTask.GITHUB_INTERVAL));
-    if (webhook.url().isPresent()) {
-      runners.add(
-          new TaskRunner(
-              "reconcile-" + key.org(),
-              () -> ReconcileTask.ofGitHub(config, key.org(), github, List.of()),
-              config.reconcile().interval()));
+    if (isFile) {
+      Supplier<PeriodicTask> task = () -> exclusive(connection, importTask(connection));
+      runners.add(new TaskRunner("import" + suffix, task, ImportTask.POLL_INTERVAL));
     }
-    return new Running(writtenAt, runners);
-  }
-
-  /**
-   * A GitLab that was connected without an access token has no tasks. The import and reconcile
-   * never overlap: each sends what is not stored, under ids of its own.
-   */
-  private List<TaskRunner> startGitLab(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
-    Optional<ApiConfig.GitLab> gitlab = store.read(key, "api", ApiConfig.GitLab.class);
-    List<TaskRunner> runners = new ArrayList<>();
-    Lock lock = locks.computeIfAbsent(key, any -> new ReentrantLock());
-    if (gitlab.isPresent()) {
-      runners.add(
-          new TaskRunner(
-              "import-gitlab-" + key.org(),
-              () ->
-                  new ExclusiveTask(lock, config.reconcile().interval(), importTask(key, webhook)),
-              ImportTask.POLL_INTERVAL));
+    if (connection.hasWebhook()) {
+      Supplier<PeriodicTask> task = () -> exclusive(connection, reconcileTask(connection));
+      runners.add(new TaskRunner("reconcile" + suffix, task, config.reconcile().interval()));
     }
-    if (gitlab.isPresent() && webhook.url().isPresent()) {
-      runners.add(
-          new TaskRunner(
-              "reconcile-gitlab-" + key.org(),
-              () ->
-                  new ExclusiveTask(
-                      lock,
-                      config.reconcile().interval(),
-                      ReconcileTask.ofGitLab(
-                          config, key.org(), gitlab.get(), webhook.secrets().get(0), job)),
-              config.reconcile().interval()));
+    if (connection.api() instanceof ApiConfig.GitHub github && secret.isPresent()) {
+      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitHub(config, org, github, secret.get());
+      runners.add(new TaskRunner("parents" + suffix, task, ParentsTask.GITHUB_INTERVAL));
     }
     return runners;
   }
 
-  /** A Gitea that was connected without an access token has no task. */
-  private List<TaskRunner> startGitea(ConnectionStore.Key key) {
-    Optional<ApiConfig.Gitea> gitea = store.read(key, "api", ApiConfig.Gitea.class);
-    if (gitea.isEmpty()) {
-      return List.of();
-    }
-    Secret secret = store.webhook(key).orElseThrow().secrets().get(0);
-    return List.of(
-        new TaskRunner(
-            "commits-gitea-" + key.org(),
-            () -> ParentsTask.ofGitea(config, key.org(), gitea.get(), secret),
-            ParentsTask.GITEA_INTERVAL));
+  /** GitLab's tasks never overlap: each sends what is not stored, under ids of its own. */
+  private PeriodicTask exclusive(ApiConnection connection, PeriodicTask task) {
+    Lock lock = locks.computeIfAbsent(connection.key(), any -> new ReentrantLock());
+    return connection.api() instanceof ApiConfig.GitLab
+        ? new ExclusiveTask(lock, config.reconcile().interval(), task)
+        : task;
   }
 
-  private PeriodicTask importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
-    ClickHouseClient writer = config.requireWriter();
-    GatewaySender gateway = config.gatewaySender(webhook.secrets().get(0), LOG);
+  private PeriodicTask reconcileTask(ApiConnection connection) {
+    boolean inVariables =
+        variables.stream().map(ApiConnection::key).anyMatch(connection.key()::equals);
+    List<String> repositories = inVariables ? config.reconcile().repositories() : List.of();
+    return new ReconcileTask(config, connection, repositories, job);
+  }
+
+  private PeriodicTask importTask(ApiConnection connection) {
+    ConnectionStore journals =
+        new ConnectionStore(config.imports().journals().or(config::connections).orElseThrow());
+    Path journal = journals.file(connection.key(), "journal");
+    GatewaySender gateway = config.gatewaySender(connection.secret().orElseThrow(), LOG);
+    String org = connection.key().org();
     Importer importer =
-        new Importer(
-            key.org(), writer, gateway, store.file(key, "journal"), LOG::warn, progressLog());
+        new Importer(org, config.requireWriter(), gateway, journal, LOG::warn, progressLog());
     return new ImportTask(
-        store, key, importer, job, config.imports().interval(), Clock.systemUTC());
+        connection, journals, importer, job, config.imports().interval(), Clock.systemUTC());
   }
 
   /** An import reports each event that it sends, which is too much for the log. */
@@ -179,7 +143,7 @@ final class ConnectionTasks implements PeriodicTask {
   }
 
   Stream<TaskRunner> runners() {
-    return running.values().stream().flatMap(tasks -> tasks.runners().stream());
+    return running.values().stream().flatMap(List::stream);
   }
 
   @Override

@@ -12,7 +12,6 @@ import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.importer.api.GitLabApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
-import dev.hookline.provider.gitlab.GitLabProvider;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,7 +25,14 @@ import org.slf4j.LoggerFactory;
  * Imports a connected GitHub or GitLab: everything at first, then what has changed. An import is
  * due after the interval, and a full one after each {@code hookline connect}.
  */
-final class ImportTask implements PeriodicTask {
+record ImportTask(
+    ApiConnection connection,
+    ConnectionStore journals,
+    Importer importer,
+    JobWait job,
+    Duration interval,
+    Clock clock)
+    implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -41,37 +47,15 @@ final class ImportTask implements PeriodicTask {
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
 
-  private final ConnectionStore store;
-  private final ConnectionStore.Key key;
-  private final Importer importer;
-  private final JobWait job;
-  private final Duration interval;
-  private final Clock clock;
-
-  ImportTask(
-      ConnectionStore store,
-      ConnectionStore.Key key,
-      Importer importer,
-      JobWait job,
-      Duration interval,
-      Clock clock) {
-    this.store = store;
-    this.key = key;
-    this.importer = importer;
-    this.job = job;
-    this.interval = interval;
-    this.clock = clock;
-  }
-
   @Override
   public void runOnce() throws InterruptedException {
-    boolean hasWebhook = store.webhook(key).orElseThrow().url().isPresent();
-    Optional<ImportCheckpoint> checkpoint = ImportCheckpoint.read(store, key);
+    ConnectionStore.Key key = connection.key();
+    Optional<ImportCheckpoint> checkpoint = ImportCheckpoint.read(journals, key);
     Instant start = clock.instant();
-    if (checkpoint.isPresent() && !isDue(checkpoint.get(), hasWebhook, start)) {
+    if (checkpoint.isPresent() && !isDue(checkpoint.get(), start)) {
       return;
     }
-    ImportPlan plan = plan(hasWebhook);
+    ImportPlan plan = plan();
     job.await();
     Importer.Result result;
     try {
@@ -90,41 +74,39 @@ final class ImportTask implements PeriodicTask {
             result.skipped().stream()
                 .findFirst()
                 .map(first -> "skipped " + result.skipped().size() + ", such as " + first))
-        .write(store, key);
+        .write(journals, key);
   }
 
-  private boolean isDue(ImportCheckpoint checkpoint, boolean hasWebhook, Instant now) {
-    Duration pause = hasWebhook ? INTERVAL_WITH_WEBHOOKS : interval;
+  private boolean isDue(ImportCheckpoint checkpoint, Instant now) {
+    Duration pause = connection.hasWebhook() ? INTERVAL_WITH_WEBHOOKS : interval;
     return wasConnectedAfter(checkpoint) || !now.isBefore(checkpoint.startedAt().plus(pause));
   }
 
   private boolean wasConnectedAfter(ImportCheckpoint checkpoint) {
-    return store.writtenAt(key).isAfter(checkpoint.startedAt());
+    return connection.connectedAt().orElseThrow().isAfter(checkpoint.startedAt());
   }
 
-  private ImportPlan plan(boolean hasWebhook) {
-    ImportPlan plan = key.source().equals(GitLabProvider.NAME) ? planGitLab() : planGitHub();
-    return hasWebhook
+  private ImportPlan plan() {
+    String org = connection.key().org();
+    ImportPlan plan;
+    if (connection.api() instanceof ApiConfig.GitLab gitlab) {
+      GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
+      plan = GitLabImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
+    } else {
+      ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();
+      GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+      plan = GitHubImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
+    }
+    return connection.hasWebhook()
         ? plan
         : new ImportPlan(
             plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps(), plan.ping());
   }
 
-  private ImportPlan planGitHub() {
-    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
-    GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
-    return GitHubImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
-  }
-
-  private ImportPlan planGitLab() {
-    ApiConfig.GitLab gitlab = store.read(key, "api", ApiConfig.GitLab.class).orElseThrow();
-    GitLabApi api = new GitLabApi(gitlab, key.org(), Sleeper.SYSTEM, LOG::info);
-    return GitLabImport.plan(api, List.of(), Instant.EPOCH, /* jobs= */ false);
-  }
-
   @Override
   public String warning() {
-    return ImportCheckpoint.read(store, key)
+    ConnectionStore.Key key = connection.key();
+    return ImportCheckpoint.read(journals, key)
         .flatMap(ImportCheckpoint::skipped)
         .map(
             skipped ->

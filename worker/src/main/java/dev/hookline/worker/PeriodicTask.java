@@ -2,7 +2,7 @@ package dev.hookline.worker;
 
 /**
  * Background work that a {@link TaskRunner} repeats on one thread. A task must be idempotent: the
- * process may be killed at any point, and several workers may run at once.
+ * process may be killed at any point.
  */
 public interface PeriodicTask extends AutoCloseable {
 

@@ -3,7 +3,6 @@ package dev.hookline.worker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.JobWait;
@@ -28,29 +27,24 @@ final class ReconcileTask implements PeriodicTask {
   private final Run run;
   private String warning = "";
 
-  private ReconcileTask(String org, Run run) {
+  /** Creates the task. It always checks the hooks of the given repositories at GitHub. */
+  ReconcileTask(
+      WorkerConfig config, ApiConnection connection, List<String> repositories, JobWait job) {
+    String org = connection.key().org();
     if (!EventIdentity.isOrg(org)) {
       throw HooklineException.error(
           "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
     }
-    this.run = run;
-  }
-
-  static ReconcileTask ofGitHub(
-      WorkerConfig config, String org, ApiConfig.GitHub github, List<String> repositories) {
-    GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
     ClickHouseClient writer = config.requireWriter();
-    return new ReconcileTask(
-        org, () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories));
-  }
-
-  static ReconcileTask ofGitLab(
-      WorkerConfig config, String org, ApiConfig.GitLab gitlab, Secret secret, JobWait job) {
-    GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
-    ClickHouseClient writer = config.requireWriter();
-    GatewaySender gateway = config.gatewaySender(secret, LOG);
-    return new ReconcileTask(
-        org, () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job));
+    if (connection.api() instanceof ApiConfig.GitLab gitlab) {
+      GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
+      GatewaySender gateway = config.gatewaySender(connection.secret().orElseThrow(), LOG);
+      run = () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job);
+    } else {
+      ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();
+      GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+      run = () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
+    }
   }
 
   @Override

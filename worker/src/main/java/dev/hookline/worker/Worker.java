@@ -1,7 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.config.ConnectionStore;
-import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.api.ApiConfig;
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the background tasks. A task that needs PostgreSQL or a token is off unless that is
- * configured. The worker itself keeps no state.
+ * configured. An installation runs one worker.
  *
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
@@ -39,11 +37,7 @@ import java.util.stream.Stream;
  *       Kafka, for events that the gateway accepted during an outage.
  *   <li>{@code retention} deletes old payloads ({@link PayloadRetention}).
  *   <li>{@code cleanup} deletes old messages.
- *   <li>{@code reconcile} and {@code reconcile-gitlab} recover what never arrived ({@link
- *       ReconcileTask}).
- *   <li>{@code parents} replaces guesses by the real parents of commits ({@link ParentsTask}).
- *   <li>{@code connections} runs {@code import-<org>}, {@code parents-<org>} and {@code
- *       reconcile-<org>} for each connected GitHub ({@link ConnectionTasks}).
+ *   <li>{@code connections} runs the tasks of each provider ({@link ConnectionTasks}).
  * </ul>
  */
 public final class Worker implements AutoCloseable {
@@ -62,7 +56,7 @@ public final class Worker implements AutoCloseable {
   private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
   private final List<TaskStatus> disabled = new CopyOnWriteArrayList<>();
   private final Optional<OutboxDatabase> database;
-  private final Optional<ConnectionTasks> connections;
+  private final ConnectionTasks connections;
   private final Javalin server;
 
   /** Starts every configured task, also while the servers that it needs are down. */
@@ -74,10 +68,8 @@ public final class Worker implements AutoCloseable {
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
     Optional<BackupTask> backup = BackupTask.of(config);
-    connections =
-        config
-            .connections()
-            .map(path -> new ConnectionTasks(config, new ConnectionStore(path), database));
+    List<ApiConnection> variables = ApiConnection.ofVariables(config, apis, this::reportOff);
+    connections = new ConnectionTasks(config, variables, new AcceptedEventsWait(config, database));
     // The server starts first, so that no task is running if the port is taken.
     server = new WorkerRoutes(this::tasks, facts, report, backup).createServer(config);
     HttpServers.start(server, "listen");
@@ -98,53 +90,7 @@ public final class Worker implements AutoCloseable {
       reportOff("rules", "outbox.url is not set");
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
-    connections.ifPresent(
-        tasks -> start("connections", () -> tasks, ConnectionTasks.POLL_INTERVAL));
-    startReconcile(config, apis);
-    if (apis.gitlab().token().isPresent()) {
-      startGitLabReconcile(config, apis);
-    }
-  }
-
-  private void startGitLabReconcile(WorkerConfig config, ApiConfig apis) {
-    Optional<Secret> secret = config.reconcile().gitlabSecret();
-    if (apis.org().isEmpty() || secret.isEmpty()) {
-      reportOff("reconcile-gitlab", "HOOKLINE_ORG or reconcile.gitlabSecret is not set");
-      return;
-    }
-    AcceptedEventsWait job = new AcceptedEventsWait(config, database);
-    start(
-        "reconcile-gitlab",
-        () -> ReconcileTask.ofGitLab(config, apis.org().get(), apis.gitlab(), secret.get(), job),
-        config.reconcile().interval());
-  }
-
-  private void startReconcile(WorkerConfig config, ApiConfig apis) {
-    if (apis.github().token().isEmpty() && apis.github().appKey().isEmpty()) {
-      reportOff("reconcile", "neither HOOKLINE_GITHUB_TOKEN nor a GitHub App is set");
-    } else if (apis.org().isEmpty()) {
-      reportOff("reconcile", "HOOKLINE_ORG is not set");
-    } else {
-      List<String> repositories = config.reconcile().repositories();
-      start(
-          "reconcile",
-          () -> ReconcileTask.ofGitHub(config, apis.org().get(), apis.github(), repositories),
-          config.reconcile().interval());
-      startParents(config, apis.org().get(), apis.github());
-    }
-  }
-
-  private void startParents(WorkerConfig config, String org, ApiConfig.GitHub github) {
-    config
-        .imports()
-        .secret()
-        .ifPresentOrElse(
-            secret ->
-                start(
-                    "parents",
-                    () -> ParentsTask.ofGitHub(config, org, github, secret),
-                    ParentsTask.GITHUB_INTERVAL),
-            () -> reportOff("parents", "imports.secret is not set"));
+    start("connections", () -> connections, ConnectionTasks.POLL_INTERVAL);
   }
 
   private void reportOff(String name, String reason) {
@@ -195,9 +141,8 @@ public final class Worker implements AutoCloseable {
   }
 
   private List<TaskStatus> tasks() {
-    Stream<TaskRunner> connected = connections.stream().flatMap(ConnectionTasks::runners);
     List<TaskStatus> enabled =
-        Stream.concat(runners.stream(), connected).map(TaskRunner::status).toList();
+        Stream.concat(runners.stream(), connections.runners()).map(TaskRunner::status).toList();
     // If reconcile-acme runs, "reconcile is off" would mislead.
     Stream<TaskStatus> stillOff =
         disabled.stream()

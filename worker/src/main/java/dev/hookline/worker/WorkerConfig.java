@@ -114,11 +114,13 @@ public record WorkerConfig(
    * @param interval between the starts of two imports of a connection without webhooks
    * @param secret the GitHub webhook secret of the organisation in {@code apis.yaml}; it signs the
    *     fetched parents. A connection has its own secret
+   * @param journals the writable directory of the journals; by default that of the connections
    */
   public record Imports(
       @Setting("http://127.0.0.1:8080") URI gateway,
       @Setting(value = "1h", min = "1min", max = "24h") Duration interval,
-      Optional<Secret> secret) {}
+      Optional<Secret> secret,
+      Optional<Path> journals) {}
 
   /** Returns the destinations that have an address, and the one for events that wait for Kafka. */
   Map<String, DestinationConfig> activeDestinations() {

@@ -130,6 +130,7 @@ class WorkerIT {
   void aConnectionWithoutWebhooksIsImportedUpToNowWheneverItIsDue(@TempDir Path directory)
       throws Exception {
     ConnectionStore store = new ConnectionStore(directory);
+    ConnectionStore journals = new ConnectionStore(directory.resolve("journals"));
     ConnectionStore.Key key = connect(store);
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     var shop = acme.repository("shop");
@@ -143,13 +144,15 @@ class WorkerIT {
               "acme",
               tables.writer,
               event -> tables.add(event, Instant.now()),
-              store.file(key, "journal"),
+              journals.file(key, "journal"),
               line -> {},
               line -> {});
       List<List<String>> titles = new ArrayList<>();
       for (int minutes : List.of(1, 30, 62, 64)) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
-        new ImportTask(store, key, importer, tables::flush, Duration.ofHours(1), clock).runOnce();
+        ApiConnection connection = ApiConnection.ofFile(store, key).orElseThrow();
+        new ImportTask(connection, journals, importer, tables::flush, Duration.ofHours(1), clock)
+            .runOnce();
         titles.add(
             tables.lines(
                 "SELECT DISTINCT substringIndex(title, ' ', 1) AS word FROM issues ORDER BY word"));

@@ -112,6 +112,55 @@ class ChartTest {
   }
 
   @Test
+  void oneWorkerRunsAtATime() {
+    JsonNode spec = render().get("Deployment/hookline-worker").path("spec");
+    assertThat(spec.path("replicas").asInt()).isOne();
+    assertThat(spec.at("/strategy/type").asText()).isEqualTo("Recreate");
+  }
+
+  @Test
+  void theConnectionsAreMountedWhereTheyAreReadAndTheJournalsAreWritable() throws IOException {
+    Map<String, JsonNode> objects = render();
+    String name = "Deployment/hookline-worker";
+    Pod pod = pod(objects, name);
+    WorkerConfig worker = WorkerConfig.load(pod.files.resolve("worker.yaml"), pod.environment);
+    Path connections = worker.connections().orElseThrow();
+    for (String component : List.of("gateway", "worker", "cli")) {
+      JsonNode secret =
+          volumeAt(objects.get("Deployment/hookline-" + component), connections).path("secret");
+      assertThat(secret.path("secretName").asText()).isEqualTo("hookline-connections");
+      assertThat(secret.path("optional").asBoolean()).isTrue();
+    }
+    assertThat(template(objects.get("Deployment/hookline-gateway")).findValuesAsText("value"))
+        .contains(connections.toString());
+    assertThat(
+            pod(objects, "Deployment/hookline-cli")
+                .load("installation.yaml", Installation.class)
+                .connectionStore())
+        .hasValue(connections);
+
+    Path journals = worker.imports().journals().orElseThrow();
+    assertThat(volumeAt(objects.get(name), journals).has("emptyDir")).isTrue();
+    JsonNode withClaim = render(EVERY_OPTION).get(name);
+    assertThat(volumeAt(withClaim, journals).findValuesAsText("claimName"))
+        .containsExactly("journals");
+    assertThat(template(withClaim).at("/spec/securityContext/fsGroup").asInt()).isEqualTo(10001);
+  }
+
+  private static JsonNode volumeAt(JsonNode workload, Path path) {
+    JsonNode spec = template(workload).path("spec");
+    JsonNode mount = entry(spec.at("/containers/0/volumeMounts"), "mountPath", path.toString());
+    return entry(spec.path("volumes"), "name", mount.path("name").asText());
+  }
+
+  private static JsonNode entry(JsonNode list, String field, String value) {
+    return list.valueStream()
+        .filter(entry -> entry.path(field).asText().equals(value))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void theConsolesServiceLeadsToItsSidecar() {
     JsonNode service = render(EVERY_OPTION).get("Service/hookline-console");
     assertThat(service.findValuesAsText("port")).containsExactly("8083", "4180");

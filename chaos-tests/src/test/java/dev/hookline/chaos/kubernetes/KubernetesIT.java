@@ -11,6 +11,7 @@ import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.simulator.traffic.Attempt;
@@ -81,6 +82,7 @@ class KubernetesIT {
       flink = new FlinkClient(namespace.service("hookline-jobmanager", "rest"));
       servers.start();
       install(servers, images);
+      createAConnection();
       Ledger.create(servers.writer());
       MergeBlocker.apply(servers.writer());
       try (Traffic traffic = traffic(log)) {
@@ -97,6 +99,7 @@ class KubernetesIT {
         traffic.stop();
         assertThat(traffic.awaitResponses(TIMEOUT)).as("abandoned deliveries").isZero();
       }
+      assertTheConnectionIsRead();
       hookline("audit");
       assertExact(log.history(), servers.writer());
       assertAGatewayAlwaysResponded(log.history());
@@ -128,6 +131,32 @@ class KubernetesIT {
     awaitCheckpoint();
     assertParallelism(2);
     report("installed");
+  }
+
+  /** The pods run already. Without pushes, the worker never calls this Gitea. */
+  private void createAConnection() throws IOException {
+    String file =
+        "{webhook: {secrets: [%s]}, api: {url: 'http://127.0.0.1:1', token: unused}}"
+            .formatted("s" + webhookSecret);
+    namespace.createSecret("hookline-connections", Map.of("mounted.gitea.yaml", file));
+  }
+
+  private void assertTheConnectionIsRead() {
+    patiently("the connection's secret and task")
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> {
+              assertThat(get("hookline-admin", "admin", "/settings")).contains("\"mounted\"");
+              assertThat(get("hookline-worker", "web", "/tasks")).contains("commits-gitea-mounted");
+            });
+    namespace.kubectl(
+        "exec", "deployment/hookline-worker", "--", "touch", "/var/lib/hookline-journals/probe");
+    report("a mounted connection is read");
+  }
+
+  private String get(String service, String port, String path) throws IOException {
+    return Http.get(URI.create(namespace.service(service, port) + path), Duration.ofSeconds(30))
+        .body();
   }
 
   private void rejectABlock(ExternalServers servers) {

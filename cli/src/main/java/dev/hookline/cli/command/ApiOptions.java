@@ -29,7 +29,9 @@ final class ApiOptions {
             file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
     // An import from Jira takes the organisation of the connected GitHub.
     String connected = source.equals("gitlab") ? source : "github";
-    return withConnection(config, ConnectionStore.in(context.home()), connected);
+    ConnectionStore store =
+        ConnectionStore.of(context.environment()).orElse(ConnectionStore.in(context.home()));
+    return withConnection(config, store, connected);
   }
 
   private ApiConfig withConnection(ApiConfig config, ConnectionStore store, String source) {

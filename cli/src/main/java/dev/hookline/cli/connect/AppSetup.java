@@ -13,6 +13,7 @@ import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubAppApi;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,10 @@ record AppSetup(
   void create(boolean personal, int port, Duration timeout)
       throws IOException, InterruptedException {
     AppManifest manifest = new AppManifest(AppManifest.serverOf(api), owner, personal, hookUrl());
-    try (ManifestServer server = new ManifestServer(manifest, port, this::exchange)) {
+    // A published port does not reach the loopback of a container.
+    String host = environment.getOrDefault("HOOKLINE_LISTEN_HOST", "");
+    InetSocketAddress listen = new InetSocketAddress(host.isBlank() ? "127.0.0.1" : host, port);
+    try (ManifestServer server = new ManifestServer(manifest, listen, this::exchange)) {
       print(
           "Open this address in a browser. Confirm the App, then install it for all repositories.");
       print("  " + server.startUrl());
@@ -87,7 +91,7 @@ record AppSetup(
         app.path("id").asText(),
         app.path("pem").asText(),
         installPage);
-    print("The App is created. Its key and its secret are in " + file("yaml"));
+    print("The App is created. Its key and its secret are in " + file());
     return installPage;
   }
 
@@ -105,9 +109,6 @@ record AppSetup(
     var github = store.read(connection.key(), "api", ApiConfig.GitHub.class).orElseThrow();
     String page = store.read(connection.key(), "app", App.class).orElseThrow().installPage();
     boolean active = connection.activate();
-    if (!connection.local()) {
-      printWorkerSettings(github);
-    }
     GitHubAppApi app = new GitHubAppApi(github, Sleeper.SYSTEM, connection.terminal()::log);
     setWebhook(app);
     DeliveryCheck deliveryCheck =
@@ -116,7 +117,7 @@ record AppSetup(
     Optional<String> problem =
         active
             ? deliveryCheck.awaitInstallation(owner, page, timeout)
-            : Optional.of("the gateway lacks the settings above");
+            : Optional.of("the gateway lacks the file above");
     // The worker's tasks failed until the App was installed. Saving again restarts them at once.
     save(
         connection.secrets(),
@@ -130,10 +131,7 @@ record AppSetup(
       throw HooklineException.checkFailed(problem.get() + ". Then run this command again");
     }
     print("Connected: a delivery from GitHub to " + hookUrl() + " is stored.");
-    if (connection.local()) {
-      print(
-          "The worker imports the history, and requests missed deliveries: 'hookline logs worker'.");
-    }
+    print("The worker imports the history, and requests missed deliveries.");
     connection.printPage();
     return ExitCode.OK;
   }
@@ -144,21 +142,9 @@ record AppSetup(
     } catch (ApiException | HooklineException e) {
       throw HooklineException.error(
           "%s; if the App was deleted, remove %s and connect again"
-              .formatted(e.getMessage(), file("yaml")),
+              .formatted(e.getMessage(), file()),
           e);
     }
-  }
-
-  private void printWorkerSettings(ApiConfig.GitHub github) {
-    ConnectionStore.writeFile(file("pem"), github.appKey().orElseThrow().reveal());
-    print(
-        "Set these for the worker, which then reconciles, and run 'hookline import github' with them:");
-    print("  HOOKLINE_ORG=" + connection.key().org());
-    print("  HOOKLINE_IMPORT_SECRET=<the webhook secret of this organisation>");
-    print("  HOOKLINE_GITHUB_URL=" + api);
-    print("  HOOKLINE_GITHUB_OWNER=" + owner);
-    print("  HOOKLINE_GITHUB_APP_ID=" + github.appId().orElseThrow());
-    print("  HOOKLINE_GITHUB_APP_KEY=\"$(cat " + file("pem") + ")\"");
   }
 
   private boolean isAnyStored(List<String> eventIds) {
@@ -170,8 +156,8 @@ record AppSetup(
     return url + "/webhooks/github/" + connection.key().org();
   }
 
-  private Path file(String extension) {
-    return connection.store().file(connection.key(), extension);
+  private Path file() {
+    return connection.store().file(connection.key(), "yaml");
   }
 
   private void print(String line) {

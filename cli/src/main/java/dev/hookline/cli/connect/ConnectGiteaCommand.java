@@ -5,7 +5,6 @@ import static dev.hookline.importer.Payloads.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.importer.api.ApiConfig;
@@ -83,14 +82,6 @@ final class ConnectGiteaCommand extends ConnectSecretCommand {
         .terminal()
         .print(
             "Gitea accepts the token. The worker will fetch the commits that a push leaves out.");
-    if (!connection.local()) {
-      connection
-          .terminal()
-          .print(
-              "Mount %s in the worker, in the directory that %s names."
-                  .formatted(
-                      connection.store().file(connection.key(), "yaml"), ConnectionStore.VARIABLE));
-    }
     return object("api", object("url", address.get().toString(), "token", token.get().reveal()));
   }
 }

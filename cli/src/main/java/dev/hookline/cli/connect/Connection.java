@@ -26,8 +26,10 @@ import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +37,7 @@ import java.util.Optional;
  * One source of one organisation, while a command connects it to an installation. It holds a lock,
  * so that two commands never create two secrets or two Apps.
  *
- * @param local whether the installation reads the store itself
+ * @param local whether the installation reads the store itself; otherwise the user copies the file
  */
 record Connection(
     ConnectionStore.Key key,
@@ -56,8 +58,8 @@ record Connection(
       throw HooklineException.error(
           "the organisation must be 1 to 64 of a-z, 0-9, _ and -; got '" + key.org() + "'");
     }
-    boolean local = option.given(context).isEmpty();
-    if (local
+    boolean isLocalStack = option.given(context).isEmpty();
+    if (isLocalStack
         && CliPlugin.all().stream().anyMatch(plugin -> plugin.localJob(context).isPresent())
         && LocalInstallation.find(context).filter(up -> up.phase().equals("ready")).isEmpty()
         && HooklineMain.run(context, "up", "--detach") == ExitCode.ERROR) {
@@ -67,8 +69,19 @@ record Connection(
     Installation installation = option.load(context);
     // The local stack must not load the connections of another installation.
     String id = ContentHash.of(installation.gateway().toString().getBytes(UTF_8)).substring(0, 8);
-    ConnectionStore store =
-        ConnectionStore.in(local ? context.home() : context.home().resolve("installation-" + id));
+    ConnectionStore store = ConnectionStore.in(context.home().resolve("installation-" + id));
+    Optional<ConnectionStore> mounted = installation.connectionStore().map(ConnectionStore::new);
+    boolean local =
+        mounted.isPresent() && (isLocalStack || Files.isWritable(mounted.get().directory()));
+    if (local) {
+      store = mounted.get();
+    } else if (mounted.isPresent()
+        && mounted.get().keys().contains(key)
+        && !store.keys().contains(key)) {
+      // A run in a new pod must keep the App and the secret.
+      ConnectionStore.writeFile(
+          store.file(key, "yaml"), Files.readString(mounted.get().file(key, "yaml")));
+    }
     store.replaceDemoSecrets();
     FileChannel lock =
         FileChannel.open(
@@ -106,12 +119,13 @@ record Connection(
         .flatMap(ConnectionStore.Webhook::previous)
         .map(old -> object("value", old.value().reveal(), "until", old.until().toString()))
         .ifPresent(previous -> webhook.set("previous", previous));
+    sections.set("connected", object("at", Instant.now().toString()));
     store.write(key, sections.set("webhook", webhook));
   }
 
   /**
-   * Waits until a local gateway has the stored secrets. For a remote gateway that lacks them, it
-   * prints the settings to add.
+   * Waits until a local gateway has the stored secrets. For a remote gateway, it names the file to
+   * copy.
    *
    * @return whether the gateway has them
    */
@@ -121,20 +135,10 @@ record Connection(
       awaitGateway(names);
       return true;
     }
-    if (hasSecrets(names)) {
-      return true;
-    }
     terminal.print(
-        "Add this to the gateway's settings file. Remove 'demo: true' and the demo's secrets.");
-    terminal.print("organisations:");
-    terminal.print("  \"" + key.org() + "\":");
-    terminal.print("    secrets:");
-    terminal.print("      " + key.source() + ":");
-    for (Secret secret : secrets()) {
-      terminal.print(
-          "        - " + object("name", ConnectedSecrets.nameOf(secret), "value", secret.reveal()));
-    }
-    return false;
+        "Copy %s to the gateway and the worker (docs/connect/providers.md#containers)."
+            .formatted(store.file(key, "yaml")));
+    return hasSecrets(names);
   }
 
   private void awaitGateway(List<String> names) throws InterruptedException {

@@ -33,9 +33,7 @@ record GitLabAccess(CliContext context, Connection connection) {
       return object();
     }
     terminal.print(
-        connection.local()
-            ? "The worker imports the history. With a public address, it also recovers missed deliveries."
-            : "Run 'hookline import gitlab', and give the worker the token (docs/connect/providers.md).");
+        "The worker imports the history. With a public address, it also recovers missed deliveries.");
     ApiConfig.GitLab gitlab = access.get();
     String token = gitlab.token().orElseThrow().reveal();
     return object(

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -19,9 +18,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Serves two pages on loopback while an App is created: the form that posts the manifest, and the
- * page to which GitHub returns. Both require the random {@code state}, so that no other site can
- * inject an App of its own.
+ * Serves two pages while an App is created: the form that posts the manifest, and the page to which
+ * GitHub returns. Both require the random {@code state}, so that no other site can inject an App of
+ * its own.
  */
 final class ManifestServer implements AutoCloseable {
 
@@ -37,14 +36,14 @@ final class ManifestServer implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param port 0 picks a free one
+   * @param listen the port 0 picks a free one
    * @param exchangeCode stores the App of a code, and returns the page that installs it
    */
-  ManifestServer(AppManifest manifest, int port, UnaryOperator<String> exchangeCode)
+  ManifestServer(AppManifest manifest, InetSocketAddress listen, UnaryOperator<String> exchangeCode)
       throws IOException {
     this.manifest = manifest;
     this.exchangeCode = exchangeCode;
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server = HttpServer.create(listen, 0);
     server.createContext("/", this::handle);
     server.start();
   }

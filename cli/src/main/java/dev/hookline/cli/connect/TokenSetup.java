@@ -47,10 +47,6 @@ record TokenSetup(Connection connection, URI api, String owner) {
     if (connection.local()) {
       return follow(timeout);
     }
-    terminal.print("Run this every hour, with the token and the same installation:");
-    terminal.print(
-        "  HOOKLINE_GITHUB_URL=%s HOOKLINE_GITHUB_OWNER=%s hookline import github --org %s"
-            .formatted(api, owner, connection.key().org()));
     return active ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
@@ -81,7 +77,7 @@ record TokenSetup(Connection connection, URI api, String owner) {
   }
 
   private Optional<ImportCheckpoint> finished() {
-    Instant connectedAt = connection.store().writtenAt(connection.key());
+    Instant connectedAt = connection.store().connectedAt(connection.key());
     return ImportCheckpoint.read(connection.store(), connection.key())
         .filter(checkpoint -> !checkpoint.startedAt().isBefore(connectedAt));
   }

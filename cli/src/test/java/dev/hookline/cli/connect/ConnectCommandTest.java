@@ -26,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConnectCommandTest {
   private static final ConnectionStore.Key KEY = new ConnectionStore.Key("acme", "github");
   private static final String NOWHERE = "http://127.0.0.1:1";
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
   @AutoClose private final GitHubManifests github = new GitHubManifests(api, 0);
@@ -61,7 +64,7 @@ class ConnectCommandTest {
     try (ManifestServer server =
         new ManifestServer(
             manifest,
-            0,
+            ANY_PORT,
             code -> {
               codes.add(code);
               return "https://example.org/install";
@@ -82,10 +85,7 @@ class ConnectCommandTest {
   void theAppIsStoredForItsOwnerOnlyAndASecondRunKeepsIt() throws Exception {
     CommandRun first = createApp();
     assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.CHECK_FAILED);
-    assertThat(first.out())
-        .contains(
-            store().webhook(KEY).orElseThrow().secrets().get(0).reveal(),
-            "HOOKLINE_GITHUB_APP_ID=42");
+    assertThat(first.out()).contains("Copy " + store().file(KEY, "yaml"));
     assertThat(Files.getPosixFilePermissions(store().file(KEY, "yaml")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
 
@@ -144,11 +144,45 @@ class ConnectCommandTest {
             "svix",
             "standard-webhooks")) {
       CommandRun first = connect(source, "acme", "--url", "https://hooks.example.org/");
-      assertThat(first.out()).as(first.err()).contains("https://hooks.example.org/", "connect-");
+      assertThat(first.out()).as(first.err()).contains("https://hooks.example.org/", "Copy ");
       assertThat(first.out()).contains("status --all");
       assertThat(connect(source, "acme")).isEqualTo(first);
     }
     assertThat(connect("pagerduty", "acme").exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
+  void aWritableMountGetsTheFileAndACopyKeepsItsTime(@TempDir Path mount) throws IOException {
+    ConnectionStore.Key key = new ConnectionStore.Key("acme", "jira");
+    ConnectionStore mounted = new ConnectionStore(mount);
+    HttpServer admin = HttpServer.create(ANY_PORT, 0);
+    admin.createContext(
+        "/settings",
+        exchange -> {
+          String name =
+              ConnectedSecrets.nameOf(mounted.webhook(key).orElseThrow().secrets().get(0));
+          byte[] body =
+              "{\"secrets\":[{\"org\":\"acme\",\"source\":\"jira\",\"name\":\"%s\"}]}"
+                  .formatted(name)
+                  .getBytes(UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    admin.start();
+    try {
+      environment.put("HOOKLINE_ADMIN", "http://127.0.0.1:" + admin.getAddress().getPort());
+      environment.put(ConnectionStore.VARIABLE, mount.toString());
+      assertThat(connect("jira", "acme").out()).contains("Secrets stored").doesNotContain("Copy ");
+    } finally {
+      admin.stop(0);
+    }
+    assertThat(home).isEmptyDirectory();
+
+    Instant connectedAt = mounted.connectedAt(key);
+    Files.setLastModifiedTime(
+        mounted.file(key, "yaml"), FileTime.from(connectedAt.plusSeconds(60)));
+    assertThat(mounted.connectedAt(key)).isEqualTo(connectedAt);
   }
 
   @Test
@@ -260,7 +294,7 @@ class ConnectCommandTest {
 
   /** As after a command that died while the browser was at GitHub. */
   private CommandRun createApp() throws Exception {
-    try (ManifestServer server = new ManifestServer(manifest, 0, code -> code)) {
+    try (ManifestServer server = new ManifestServer(manifest, ANY_PORT, code -> code)) {
       String code = confirm(get(server.startUrl()).body()).replaceAll(".*code=|&.*", "");
       return connect("github", "acme", "--server", github.url(), "--url", NOWHERE, "--code", code);
     }

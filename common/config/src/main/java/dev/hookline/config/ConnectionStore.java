@@ -49,6 +49,9 @@ public record ConnectionStore(Path directory) {
   /** A secret that the gateway accepts only before {@code until}. */
   public record PreviousSecret(Secret value, Instant until) {}
 
+  /** When {@code connect} last ran. Kubernetes gives the file itself a new time in each pod. */
+  public record Connected(Instant at) {}
+
   /** Returns the store of a home directory such as {@code .hookline}. */
   public static ConnectionStore in(Path home) {
     return new ConnectionStore(home.resolve("connections"));
@@ -101,10 +104,11 @@ public record ConnectionStore(Path directory) {
     return read(key, "webhook", Webhook.class);
   }
 
-  /** Returns when a connection was last written. */
-  public Instant writtenAt(Key key) {
+  /** Returns the time in the section {@code connected}, or else the time of the file. */
+  public Instant connectedAt(Key key) {
     try {
-      return Files.getLastModifiedTime(file(key, "yaml")).toInstant();
+      Instant modifiedAt = Files.getLastModifiedTime(file(key, "yaml")).toInstant();
+      return read(key, "connected", Connected.class).map(Connected::at).orElse(modifiedAt);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * The messages of one destination. Any number of workers may use it at once; only PostgreSQL's
+ * The messages of one destination. Any number of senders may use it at once; only PostgreSQL's
  * clock counts.
  */
 public record DestinationQueue(OutboxDatabase database, String destination) {

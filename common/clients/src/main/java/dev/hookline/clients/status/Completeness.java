@@ -38,7 +38,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
   /** Twice the maximum of the worker's audit.interval. */
   private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
-  /** Applies while the worker does not respond. Another worker may have taken over. */
+  /** Applies while the worker does not respond. It may only be restarting. */
   private static final Duration MAX_UNATTENDED_FACTS_AGE = Duration.ofSeconds(20);
 
   /** The job reads this many records in about a second. */

@@ -115,7 +115,7 @@ class StatusCommandTest {
         .containsPattern("flink +up")
         .contains(
             "INITIALIZING, lag unknown",
-            "off: rules",
+            "off: parents, rules",
             "admin is not ready",
             "kafka is down",
             "clickhouse is down",

@@ -135,6 +135,28 @@ class ComposeFileTest {
         .containsAll(names("(HOOKLINE_\\w+_(SECRET|PASSWORD|AUTH)):", text("conf/worker.yaml")));
   }
 
+  @Test
+  void theGatewayReadsTheConnectionsThatCommandsAndWorkerMayWrite() {
+    Map<String, Map<String, Map<String, Object>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    String directory = "/var/lib/hookline/connections";
+    Map.of("gateway", ":ro", "worker", "", "hookline", "")
+        .forEach(
+            (name, mode) -> {
+              Map<String, Object> service = file.get("services").get(name);
+              assertThat(((Map<?, ?>) service.get("environment")).get("HOOKLINE_CONNECTIONS"))
+                  .isEqualTo(directory);
+              assertThat((List<?>) service.get("volumes"))
+                  .anyMatch(("connections:" + directory + mode)::equals);
+            });
+    // Any of the three images may be the first to mount the volume, which then gets this owner.
+    assertThat(
+            DOCKERFILE
+                .lines()
+                .filter(line -> line.contains("-o 10001 -g 10001 -m 700 " + directory)))
+        .hasSize(3);
+  }
+
   private static Set<String> names(String regex, String text) {
     Set<String> names = new TreeSet<>();
     Pattern.compile(regex).matcher(text).results().forEach(found -> names.add(found.group(1)));
