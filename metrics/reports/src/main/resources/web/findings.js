@@ -122,7 +122,7 @@ function weeksView({
   const bars = values.map((amount, i) =>
     amount === null ? "" : `M${(i + 0.1) * step} 40v${-height(amount)}h${0.8 * step}V40z`,
   );
-  const day = (date) => DAY.format(new Date(date));
+  const day = (date) => DAY.format(new Date(date)).replace("Sept", "Sep");
   const path = (name, d) => element("path", { class: name, d });
   const title = `${BARS[metric]}, by week`;
   return element(

@@ -19,7 +19,11 @@ export function headlineViews({ columns, rows, running }, link) {
       valueView(value, verdict),
       element("span", { class: "label counts" }, capitalized(counts.value)),
       previous.text !== "–" &&
-        element("span", { class: "label", title: columns[3].label }, `Before: ${previous.text}`),
+        element(
+          "span",
+          { class: "label", title: columns[3].label },
+          `Previous period: ${previous.text}`,
+        ),
       findingView(verdict, explain),
       sparkline(trend.value.slice(start), running),
     );

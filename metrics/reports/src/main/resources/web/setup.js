@@ -177,7 +177,7 @@ function sourceCard({ name, title, note, kinds }) {
   return card(
     `setup-${name}`,
     `Events: ${title}`,
-    false,
+    "All that ever arrived, whatever the time range.",
     note !== "" && element("p", { class: "note" }, note),
     element("ul", { class: "kinds" }, kinds.map(eventKindView)),
   );

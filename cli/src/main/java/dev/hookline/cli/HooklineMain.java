@@ -98,8 +98,8 @@ public final class HooklineMain {
       Collections.addAll(known, ("help, " + CommandGroups.OF_LAUNCHER).split(", ", 0));
     }
     String name = unmatched.getUnmatched().get(0);
-    return "command '%s' is unknown; did you mean %s?"
-        .formatted(name, NearestName.of(name, known).orElseThrow());
+    String hint = NearestName.ofTypo(name, known).map("; did you mean %s?"::formatted).orElse("");
+    return "command '" + name + "' is unknown" + hint;
   }
 
   private static int execute(ParseResult parsed) {

@@ -92,10 +92,10 @@ public final class TextTable {
     return lines;
   }
 
-  /** Breaks a text at spaces, but not between a number and its unit. A long word stays whole. */
+  /** Breaks a text at spaces, but not within a value such as "1 d 2 h". A long word stays whole. */
   static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
-    for (String word : text.split("(?<!\\d) ", -1)) {
+    for (String word : text.split("(?<!\\d)(?!(?<=\\d [dh]) \\d) ", -1)) {
       int last = lines.size() - 1;
       if (last >= 0 && length(lines.get(last)) + length(word) < width) {
         lines.set(last, lines.get(last) + " " + word);

@@ -60,6 +60,12 @@ class TextTableTest {
         .isEqualTo("runs  Completed attempts\n      of workflows\n");
   }
 
+  @Test
+  void aDurationStaysOnOneLine() {
+    assertThat(TextTable.wrap("instead of 1 d 2 h to go live", 15))
+        .containsExactly("instead of", "1 d 2 h to go", "live");
+  }
+
   private static String changes(int width) {
     TextTable table =
         new TextTable()

@@ -129,7 +129,7 @@ abstract class FindingChecks {
             List.of("Stalled", "Worse"),
             (text, word) -> assertThat(text).startsWith(word + " since " + since.getDayOfMonth()));
     assertThat(browser.texts(".values > :has([data-mark])"))
-        .noneMatch(text -> text.contains("Before"));
+        .noneMatch(text -> text.contains("Previous period"));
     console.assertAccessibleInBothThemes();
   }
 

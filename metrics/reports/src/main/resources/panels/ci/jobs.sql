@@ -1,7 +1,7 @@
 -- title: Jobs
 -- order: 450
 -- chart: table
--- about: The flakiest, longest-waiting and slowest jobs come first. A failure is flaky if the job then passed on the same commit. The queue time is the wait for a runner. The other times are those of successful attempts. Attempts that were cancelled or skipped are left out. A job links to the run that shows its worst measure: the last flaky failure, the longest wait or the slowest run.
+-- about: The flakiest jobs come first, then the slowest. The list has the flakiest, the longest-waiting and the slowest jobs. A failure is flaky if the job then passed on the same commit. The queue time is the wait for a runner. The other times are those of successful attempts. Attempts that were cancelled or skipped are left out. A job links to the run that shows its worst measure: the last flaky failure, the longest wait or the slowest run.
 SELECT job, workflow, repository, attempts, flaky_failures, flaky_failures / attempts AS flaky_attempts_share,
     median_queue_time_seconds, times[1] AS median_time_seconds, times[2] AS p90_seconds, argMax(urls.url, version) AS url, all_rows
 FROM internal_job_urls AS urls
@@ -41,5 +41,5 @@ JOIN
     LIMIT 50
 ) AS jobs ON job_id = linked_job_id AND repo_name = repository
 WHERE org = {org:String} AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
-GROUP BY job, workflow, repository, attempts, times, median_queue_time_seconds, flaky_failures, all_rows, top_rank, measure
-ORDER BY top_rank, measure, repository, workflow, job
+GROUP BY job, workflow, repository, attempts, times, median_queue_time_seconds, flaky_failures, all_rows
+ORDER BY flaky_attempts_share DESC, median_time_seconds DESC, repository, workflow, job

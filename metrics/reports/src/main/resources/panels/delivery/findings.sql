@@ -1,7 +1,7 @@
 -- title: Findings
 -- order: 100
 -- chart: findings
--- about: What changed in the last 26 weeks. The time range does not apply. Findings with one cause are shown as one. A shift is a lasting change that a statistical test tells from chance. It checks the metrics of each service, each team and the organisation. The test misses small shifts, and most shifts of a small service. What happened in the same weeks need not be the cause.
+-- about: What changed in the last 26 weeks, whatever the time range. Findings with one cause are shown as one. A shift is a lasting change that a statistical test tells from chance. It checks the metrics of each service, each team and the organisation. The test misses small shifts, and most shifts of a small service. What happened in the same weeks need not be the cause.
 -- A row is a main finding. A filter that selects an effect also selects its main finding.
 -- Without a finding there is one row, whose kind is empty. Before the first computation there is no row.
 WITH (

@@ -1,4 +1,4 @@
--- title: Checks for missed deliveries
+-- title: Hooks checked for missed deliveries
 -- order: 640
 -- chart: table
 -- about: Each row is a webhook at its provider. "hookline reconcile" checks each hook. A hook without a row was never checked.

@@ -1,7 +1,7 @@
 -- title: Humans, AI assistants and agents
 -- order: 290
 -- chart: table
--- about: Size, review time and failures of merged changes. Sizes and times are medians of the pull requests. A change counts as AI-assisted only if a commit message names the assistant. The kinds do different work, so a difference does not show a cause. A failed deployment counts for all changes in it. A few failures could be chance, so a row's failure share is shown only with enough data. The row needs 5 failures, or so many changes that the overall failure rate would give 5.
+-- about: Sizes and times are medians of the merged pull requests. A change counts as AI-assisted only if a commit message names the assistant. The kinds do different work, so a difference does not show a cause. A failed deployment counts for all changes in it. A few failures could be chance, so a row's failure share is shown only with enough data. The row needs 5 failures, or so many changes that the overall failure rate would give 5.
 WITH (SELECT known FROM internal_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) > 0 AS knows_failures,
     countIf(is_deployed) AS deployed,
     countIf(failed AND is_deployed) AS failures,

@@ -8,6 +8,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
@@ -74,7 +75,8 @@ public final class PanelCommand extends JsonCommand {
               ? table.warnings()
               : reader.warnings(panel, panelFilter);
       List<String> doraNotes = isChartOfDelivery ? reader.notes(panelFilter) : List.of();
-      List<String> notes = new ArrayList<>(table.notes());
+      List<String> notes = new ArrayList<>(findings(table));
+      notes.addAll(table.notes());
       warnings.forEach(warning -> notes.add(warning.line()));
       notes.addAll(doraNotes);
       for (String note : notes) {
@@ -90,6 +92,22 @@ public final class PanelCommand extends JsonCommand {
         .explains()
         .ifPresent(metric -> terminal.print("\nWhat is behind it: hookline explain " + metric));
     return ExitCode.OK;
+  }
+
+  /** Returns the findings of a table of services or teams, which the page shows in the cells. */
+  private static List<String> findings(ResultTable table) {
+    List<String> lines = new ArrayList<>();
+    for (List<Cell> row : table.rows()) {
+      // A metric's columns are its value, its counts and its verdict.
+      for (int i = 2; i < row.size(); i++) {
+        if (table.columns().get(i).name().endsWith("_verdict")
+            && row.get(i).value().asText().matches("worse|better|stalled")) {
+          String metric = table.columns().get(i - 2).label();
+          lines.add("%s, %s: %s".formatted(row.get(0).text(), metric, row.get(i).text()));
+        }
+      }
+    }
+    return lines;
   }
 
   private static void list(Terminal terminal, Collection<Panel> panels) {

@@ -15,6 +15,11 @@ public final class NearestName {
     return known.stream().min(Comparator.comparingInt(candidate -> distance(name, candidate)));
   }
 
+  /** Like {@link #of}, but empty if the nearest name is over two edits away. */
+  public static Optional<String> ofTypo(String name, Collection<String> known) {
+    return of(name, known).filter(nearest -> distance(name, nearest) <= 2);
+  }
+
   /** Returns the Levenshtein distance. */
   static int distance(String first, String second) {
     int[] row = new int[second.length() + 1];

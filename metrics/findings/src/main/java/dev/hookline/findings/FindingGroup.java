@@ -15,6 +15,10 @@ record FindingGroup(Finding main, List<Finding> effects) {
   private static final int MAX_DAYS_TO_PART = 21;
   private static final int MAX_DAYS_TO_SERVICE = 28;
 
+  /** The wait for a deployment has no series of its own. It grows when deployments get rarer. */
+  private static final Map<String, String> METRIC_OF_STAGE =
+      Map.of("pickup", Tested.FIRST_REVIEW.metric, "deploy", Tested.DEPLOYMENTS.metric);
+
   /** Returns the groups, the most important first. Each finding is in exactly one group. */
   static List<FindingGroup> of(List<Finding> findings) {
     Map<Finding, List<Finding>> effects = new HashMap<>();
@@ -52,14 +56,15 @@ record FindingGroup(Finding main, List<Finding> effects) {
 
   /** A stall includes a fall of the deployments, and a lead time includes its part. */
   private static boolean includes(Finding whole, Finding part) {
-    if (!whole.subject().equals(part.subject()) || whole.isWorse() != part.isWorse()) {
+    if (!part.kind().equals("shift")
+        || !whole.subject().equals(part.subject())
+        || whole.isWorse() != part.isWorse()) {
       return false;
     }
     if (whole.kind().equals("stall")) {
-      return part.kind().equals("shift") && part.metric().equals(whole.metric());
+      return part.metric().equals(whole.metric());
     }
-    return whole.sentences().stage().equals("pickup")
-        && part.metric().equals(Tested.FIRST_REVIEW.metric)
+    return part.metric().equals(METRIC_OF_STAGE.get(whole.sentences().stage()))
         && daysBetween(whole, part) <= MAX_DAYS_TO_PART;
   }
 
@@ -72,18 +77,21 @@ record FindingGroup(Finding main, List<Finding> effects) {
   List<String> effectLines() {
     return effects.stream()
         .filter(effect -> main.kind().equals("stall") || !includes(main, effect))
-        .map(FindingGroup::line)
+        .map(this::line)
         .distinct()
         .toList();
   }
 
-  private static String line(Finding effect) {
+  private String line(Finding effect) {
     String change =
         switch (effect.values().unit()) {
           case SHARE -> effect.isWorse() ? "more failures" : "fewer failures";
           case COUNT -> effect.isWorse() ? "fewer deployments" : "more deployments";
           default -> effect.isWorse() ? "slower" : "faster";
         };
+    if (effect.subject().equals(main.subject())) {
+      return "Also " + change;
+    }
     boolean isAll = effect.subject().kind().equals(Subject.ORGANISATION);
     return "Also " + change + ": " + (isAll ? "the whole organisation" : effect.subject().label());
   }

@@ -101,6 +101,15 @@ class FindingGroupTest {
   }
 
   @Test
+  void rarerDeploymentsJoinALeadTimeWhoseWaitForTheDeploymentGrew() {
+    Finding slower = leadTime(PAYMENTS, 16, "deploy");
+
+    assertThat(groups(slower, worse(PAYMENTS, Tested.DEPLOYMENTS, 17))).hasSize(1);
+    assertThat(groups(SLOWER, worse(PAYMENTS, Tested.DEPLOYMENTS, 17))).hasSize(2);
+    assertThat(groups(slower, stall(PAYMENTS, 17))).hasSize(2);
+  }
+
+  @Test
   void aFallOfTheDeploymentsIsAnEffectOfTheStall() {
     Finding stall = stall(PAYMENTS, 22);
 
@@ -109,8 +118,7 @@ class FindingGroupTest {
                 worse(PAYMENTS, Tested.DEPLOYMENTS, 15),
                 worse(FINANCE, Tested.DEPLOYMENTS, 15),
                 stall))
-        .containsExactly(
-            "Also fewer deployments: payments", "Also fewer deployments: team finance");
+        .containsExactly("Also fewer deployments", "Also fewer deployments: team finance");
     assertThat(lines(worse(ACME, Tested.DEPLOYMENTS, 22), stall))
         .containsExactly("Also fewer deployments: the whole organisation");
     assertThat(groups(worse(FINANCE, Tested.DEPLOYMENTS, 17), stall)).hasSize(2);

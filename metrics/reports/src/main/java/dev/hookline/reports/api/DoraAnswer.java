@@ -48,8 +48,8 @@ final class DoraAnswer {
     metric.set("previous_value", row.get("before"));
     metric.set("based_on", row.get("counts"));
     metric.set("verdict", row.get("verdict"));
-    boolean isWorse = row.get("verdict").asText().matches("worse|stalled");
-    return metric.put("band", isOneService && !isWorse ? band(name, row.get("value")) : "");
+    boolean isInDoubt = row.get("verdict").asText().matches("worse|stalled|too little data");
+    return metric.put("band", isOneService && !isInDoubt ? band(name, row.get("value")) : "");
   }
 
   /** Returns the deprecated band of DORA's report of 2023. */

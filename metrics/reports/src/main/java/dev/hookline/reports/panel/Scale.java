@@ -33,12 +33,12 @@ record Scale(double size, String suffix) {
     return value.isNumber() ? new Cell(value, amount(value) + suffix) : Cell.none();
   }
 
-  /** Writes a value without the unit. A small value keeps one digit, so that it never reads 0. */
+  /** Writes a value without the unit. A small value keeps two digits, so that it never reads 0. */
   String amount(JsonNode value) {
     double amount = value.asDouble() / size;
-    BigDecimal oneDigit = BigDecimal.valueOf(amount).round(new MathContext(1));
-    return amount < 0.1
-        ? oneDigit.stripTrailingZeros().toPlainString()
+    BigDecimal twoDigits = BigDecimal.valueOf(amount).round(new MathContext(2));
+    return amount < 0.5
+        ? twoDigits.stripTrailingZeros().toPlainString()
         : Numbers.decimal(amount, amount < 10);
   }
 }

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  * date of its own: it has that of its main finding, or names that finding's service.
  */
 final class Verdicts {
-  // The last row of a metric wins. A range that ends before a shift or the tested weeks has no row.
+  // The last row of a metric wins. A range before a shift, before the tested weeks or in the
+  // future has no row.
   private static final String QUERY =
       """
       SELECT subject, metric, verdict, origin, previous_value, value FROM (
@@ -24,27 +25,26 @@ final class Verdicts {
         WHERE org = {org:String} AND verdict <> 'shift' AND computed_at - toIntervalWeek(26) < {to:DateTime64(3, 'UTC')}
         UNION ALL
         SELECT subject_kind, subject, metric, multiIf(kind = 'stall', 'stalled', is_worse, 'worse', 'better') AS verdict,
-          if(main.1 = subject_kind, concat('since ', trimLeft(formatDateTime(main.3, '%e %b'))), concat('with ', main.2)),
+          if(main.1 = subject_kind, concat('since ', trimLeft(formatDateTime(main.3, '%e %b'))), concat('due to ', main.2)),
           previous_value, value
         FROM (
           SELECT *, argMin((subject_kind, subject, since_day), position) OVER (PARTITION BY main_position) AS main
           FROM internal_findings(org = {org:String}, tz = {tz:String}))
         WHERE kind IN ('shift', 'stall') AND since_day + (kind = 'stall') <= toDate({to:DateTime64(3, 'UTC')} - toIntervalSecond(1), {tz:String}))
-      WHERE subject_kind = {kind:String}
+      WHERE subject_kind = {kind:String} AND {from:DateTime64(3, 'UTC')} < now()
       ORDER BY indexOf(['better', 'worse', 'stalled'], verdict)
       """;
 
   private final Map<String, Map<String, JsonNode>> bySubject = new HashMap<>();
 
   /**
-   * Reads the verdicts. There are none if the filter leaves only a part of each subject, because
-   * that part was not tested.
+   * Reads the verdicts. A service always has its own. A team or the organisation has none if the
+   * filter leaves only a part of it, because its finding may be about another part.
    *
    * @param kind {@code service}, {@code team} or {@code organisation}
    */
   Verdicts(ClickHouseClient clickhouse, PanelFilter filter, String kind) {
-    String otherFilter = kind.equals("service") ? filter.team() : filter.service();
-    if (filter.repoId() != 0 || !otherFilter.isEmpty()) {
+    if (!kind.equals("service") && (filter.repoId() != 0 || !filter.service().isEmpty())) {
       return;
     }
     for (JsonNode row : clickhouse.query(filter.bind(QUERY).bind("kind", kind)).path("data")) {
@@ -79,7 +79,7 @@ final class Verdicts {
     String text =
         switch (verdict) {
           case "worse", "better" ->
-              since + ": from " + scale.amount(from) + " to " + scale.cell(to).text();
+              "%s: %s since, %s before".formatted(since, scale.cell(to).text(), scale.amount(from));
           case "stalled" ->
               since + ": a gap of " + gap.cell(to).text() + ", usually " + gap.cell(from).text();
           case "too little data" -> "not tested";

@@ -105,7 +105,9 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
         deployment.text("failure").equals("incident")
             && !incidents.isEmpty()
             && incidents.stream().allMatch(incident -> incident.text("link_method").equals("time"));
-    return isByTime ? " The link was found by time, so it is only the likely cause." : "";
+    return isByTime
+        ? " The incident names no deployment, so this one is only its likely cause."
+        : "";
   }
 
   private TimelineBuilder.Drawing timeline(List<ResultRow> incidents) {

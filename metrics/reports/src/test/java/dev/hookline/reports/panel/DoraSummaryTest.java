@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DoraSummaryTest {
 
   @ParameterizedTest
-  @CsvSource({"21, 21 a week", "1, 1 a week", "0.5, 0.5 a week", "0.019, 0.02 a week"})
+  @CsvSource({"21, 21 a week", "1, 1 a week", "0.5, 0.5 a week", "0.019, 0.019 a week"})
   void aFrequencyIsAlwaysPerWeekAndNeverRoundedToZero(double perWeek, String text) {
     assertThat(Scale.PER_WEEK.cell(DoubleNode.valueOf(perWeek)).text()).isEqualTo(text);
   }
@@ -41,7 +41,7 @@ class DoraSummaryTest {
   @ParameterizedTest
   @CsvSource({
     "2025-01-01, 3300, 30, 1.2 h, 0.9 h",
-    "2025-01-01, 604800, 1, 0.05 d, 7 d (median of 1)",
+    "2025-01-01, 604800, 1, 0.049 d, 7 d (median of 1)",
     "2026-02-16, 3300, 30, 1.2 h, –"
   })
   void thePreviousValueHasTheSameUnitAndSaysIfItRestsOnLittle(
@@ -65,7 +65,7 @@ class DoraSummaryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "worse, 6, 2, –, worse since 2 Feb: from 6 to 2 a week",
+    "worse, 6, 2, –, 'worse since 2 Feb: 2 a week since, 6 before'",
     "stalled, 43200, 864000, –, 'stalled since 2 Feb: a gap of 10 d, usually 0.5 d'",
     "no shift, null, null, 1 a week, ''",
     "too little data, null, null, 1 a week, not tested"

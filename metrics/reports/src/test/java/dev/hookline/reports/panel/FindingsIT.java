@@ -84,7 +84,7 @@ class FindingsIT {
     PanelFilter filter = PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY);
     JsonNode teamVerdict = new Verdicts(client, filter, "team").of("finance").get("lead-time");
     assertThat(Verdicts.cell(teamVerdict, Scale.PER_WEEK).text())
-        .startsWith("worse with payments:");
+        .startsWith("worse due to payments:");
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
         .extracting(WordList::id)
         .doesNotContain("robots", "repositories", "pushes", "owners");

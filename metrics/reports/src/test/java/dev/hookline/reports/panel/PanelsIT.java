@@ -189,7 +189,7 @@ class PanelsIT {
         .extracting(
             row -> texts(row, "service", "lead_time_verdict", "change_failure_rate_verdict"))
         .containsExactly(
-            List.of("s7", "worse since 2 Feb: from 4 to 27 h", "not tested"),
+            List.of("s7", "worse since 2 Feb: 27 h since, 4 before", "not tested"),
             List.of("s8", "", ""));
     assertThat(rows)
         .filteredOn(
@@ -202,7 +202,7 @@ class PanelsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "2026-02-23, 2026-03-02, 1.1 d, –, worse since 2 Feb: from 0.2 to 1.1 d",
+    "2026-02-23, 2026-03-02, 1.1 d, –, 'worse since 2 Feb: 1.1 d since, 0.17 before'",
     "2026-01-26, 2026-02-02, 4 h, 4 h, ''"
   })
   void aLastingShiftIsMarkedFromItsDateOn(
@@ -214,6 +214,12 @@ class PanelsIT {
     assertThat(rows("findings", filter))
         .extracting(row -> texts(row, "subject", "since_day", "tested_series", "small_series"))
         .containsExactly(List.of("s7", "2026-02-02", "1", "1"));
+  }
+
+  @Test
+  void aServiceKeepsItsFindingUnderAnotherFilter() {
+    assertThat(new Verdicts(client, filter("large", "team", "no team"), "service").of("s7"))
+        .containsKey("lead-time");
   }
 
   @Test
@@ -284,10 +290,10 @@ class PanelsIT {
   void amongHundredsOfJobsTheWorstByEachMeasureAreListedAndLinkToTheirWorstRuns() {
     List<Map<String, Cell>> rows = rows("jobs", filter("large"));
 
-    assertThat(rows.subList(0, 3))
+    assertThat(rows)
         .extracting(row -> texts(row, "job", "url"))
-        .containsExactly(
-            List.of("j150", "run/150"), List.of("j0", "run/300"), List.of("j299", "run/599"));
+        .startsWith(List.of("j150", "run/150"))
+        .contains(List.of("j0", "run/300"), List.of("j299", "run/599"));
     assertThat(rows.stream().map(row -> row.get("job").text())).contains("j15", "j284");
     assertThat(table("jobs", filter("large")).notes()).containsExactly("Listed: 50 of 300 rows.");
   }

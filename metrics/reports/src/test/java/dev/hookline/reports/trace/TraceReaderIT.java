@@ -175,7 +175,7 @@ class TraceReaderIT {
     assertThat(deployment.answer())
         .endsWith(
             "with 1 change; it had an incident, and recovered after 3 h."
-                + " The link was found by time, so it is only the likely cause.");
+                + " The incident names no deployment, so this one is only its likely cause.");
     assertThat(items(deployment).map(TracePage.Item::name))
         .containsExactly("acme/shop#1", "Incident", "Previous");
     assertThat(incident.answer())

@@ -113,7 +113,7 @@ public final class Demo {
       terminal.log("waiting for the worker to compute the metrics");
       awaitFacts(installation, ORG);
       DemoText.proof(terminal, report);
-      DemoText.findings(terminal, installation, ORG);
+      DemoText.findings(terminal, installation, ORG, "");
       DemoText.nextSteps(terminal, COMMANDS_TO_TRY, installation.console(), exit);
       terminal.result(report.json());
       if (!exit) {

@@ -43,9 +43,11 @@ final class DemoText {
             .formatted(json.path("lost"), json.at("/audit/duplicates")));
   }
 
-  static void findings(Terminal terminal, Installation installation, String org) {
+  /** Prints the findings of a service, or of all if it is empty. */
+  static void findings(Terminal terminal, Installation installation, String org, String service) {
     terminal.print("");
-    FindingsCommand.print(terminal, org, FindingsAnswer.read(installation.analyst(), org, "", ""));
+    FindingsCommand.print(
+        terminal, org, FindingsAnswer.read(installation.analyst(), org, service, ""));
   }
 
   /** Prints commands to try, and last the page's address, or how to get it if the stack stops. */

@@ -46,6 +46,9 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       WHERE org = {org:String} AND repo_id = {repo:UInt64} AND counted
       ORDER BY succeeded_at DESC LIMIT 10""";
 
+  private static final String SERVICES =
+      "SELECT DISTINCT service FROM v_services WHERE org = {org:String} AND repo_id = {repo:UInt64}";
+
   /** Starts the local stack and imports. Without {@code exit}, blocks until the stack stops. */
   public void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
@@ -88,7 +91,11 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
           "A squash hides coding and review time. Git knows no incidents, so it shows few failures."
               + " See docs/connect/import.md#import-a-clone.");
     }
-    DemoText.findings(terminal, installation, ORG);
+    List<String> services =
+        installation
+            .analyst()
+            .strings(Sql.of(SERVICES).bind("org", ORG).bind("repo", repository.id()));
+    DemoText.findings(terminal, installation, ORG, services.size() == 1 ? services.get(0) : "");
     printNextSteps(installation, filter, exit);
   }
 

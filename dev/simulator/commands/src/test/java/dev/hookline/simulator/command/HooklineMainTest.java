@@ -80,6 +80,11 @@ class HooklineMainTest {
   }
 
   @Test
+  void aWordThatResemblesNoCommandGetsNoSuggestion() {
+    assertThat(CommandRun.of(home, "stop").err()).contains("'stop' is unknown\n", "--help");
+  }
+
+  @Test
   void everyCommandHasHelp() {
     for (String command :
         List.of(
