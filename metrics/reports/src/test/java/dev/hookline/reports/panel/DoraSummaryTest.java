@@ -41,7 +41,7 @@ class DoraSummaryTest {
   @ParameterizedTest
   @CsvSource({
     "2025-01-01, 3300, 30, 1.2 h, 0.9 h",
-    "2025-01-01, 604800, 1, 0.049 d, 7 d (median of 1)",
+    "2025-01-01, 604800, 1, 0.05 d, 7 d (median of 1)",
     "2026-02-16, 3300, 30, 1.2 h, –"
   })
   void thePreviousValueHasTheSameUnitAndSaysIfItRestsOnLittle(
@@ -73,7 +73,7 @@ class DoraSummaryTest {
   void aFindingShowsItsOwnTwoValuesInsteadOfThePreviousOne(
       String verdict, String from, String to, String before, String text) throws IOException {
     String json =
-        "{\"verdict\": \"%s\", \"day\": \"2 Feb\", \"previous_value\": %s, \"value\": %s}";
+        "{\"verdict\": \"%s\", \"origin\": \"since 2 Feb\", \"previous_value\": %s, \"value\": %s}";
     JsonNode row = new ObjectMapper().readTree(json.formatted(verdict, from, to));
     List<Cell> frequency =
         summary("2025-01-01", "2026-03-30")
