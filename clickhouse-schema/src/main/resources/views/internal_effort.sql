@@ -14,13 +14,16 @@ WITH
             if(epic_key = parent_key, parent_title, NULL) AS epic_name
         FROM ${database}.fact_issues FINAL
         WHERE org = {org:String}),
+    -- Each use of a CTE runs it again. These keys need no FINAL, because a further key does no harm.
     named_tickets AS (
-        SELECT * FROM tickets WHERE issue_key IN (SELECT arrayJoin(issue_keys) FROM changes)),
+        SELECT * FROM tickets WHERE issue_key IN (
+            SELECT arrayJoin(issue_keys) FROM ${database}.fact_changes
+            WHERE org = {org:String} AND (ifNull(deployed_at, merged_at) >= {from:DateTime64(3, 'UTC')} OR length(services) > 1))),
     work AS (
         SELECT t.issue_key AS work_key, t.created_at AS work_created_at,
             if(t.is_subtask AND p.issue_key <> '', (p.kind, p.epic_key, p.epic_name), (t.kind, t.epic_key, t.epic_name)) AS counts_for
         FROM named_tickets AS t
-        LEFT JOIN (SELECT * FROM tickets WHERE issue_key IN (SELECT parent_key FROM named_tickets WHERE is_subtask)) AS p
+        LEFT JOIN (SELECT * FROM tickets WHERE issue_key IN (SELECT parent_key FROM ${database}.fact_issues WHERE org = {org:String} AND is_subtask)) AS p
             ON t.parent_key = p.issue_key)
 SELECT
     at, name, title, change_key, counted, why_not, url, entity_id,

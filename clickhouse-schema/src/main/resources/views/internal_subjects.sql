@@ -8,7 +8,11 @@ CREATE VIEW ${database}.internal_subjects
 SELECT DISTINCT org, kind, name
 FROM
 (
-    SELECT org, 'service' AS kind, service AS name FROM ${database}.v_deployments
+    SELECT org, 'service' AS kind, service AS name FROM ${database}.fact_deployments FINAL
+    -- FINAL is slow, so it reads only the scopes that may have a further service.
+    WHERE (org, scope) IN (
+        SELECT DISTINCT org, scope FROM ${database}.fact_deployments
+        WHERE service <> '' AND (org, service) NOT IN (SELECT org, service FROM ${database}.v_services))
     UNION ALL
     SELECT org, 'service', service FROM ${database}.v_services
     UNION ALL

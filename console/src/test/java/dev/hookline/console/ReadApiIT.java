@@ -125,6 +125,7 @@ class ReadApiIT {
     assertThat(metrics.at("/1/value").asDouble()).isPositive();
     assertThat(metrics.at("/1/previous_value").isNull()).isTrue();
     assertThat(metrics.findValuesAsText("band")).as("without a service").containsOnly("");
+    assertThat(get("dora?service=cart").at("/metrics/1/band").asText()).isEqualTo("medium");
   }
 
   @Test

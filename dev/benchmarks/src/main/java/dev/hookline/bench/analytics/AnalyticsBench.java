@@ -160,11 +160,16 @@ public final class AnalyticsBench extends Benchmark {
 
   /** Computes the findings at the end of the history, in a JVM that has not done so before. */
   private void measureFindings(long clickHousePid) {
+    worker.pause();
+    writer.execute(Sql.of("TRUNCATE TABLE findings"));
     long ownPid = ProcessHandle.current().pid();
     long startNanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid);
-    writer.execute(Sql.of("TRUNCATE TABLE findings"));
     new FindingStore(writer).update(ORG, GeneratedHistory.END);
     long nanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid) - startNanos;
+    // Otherwise the worker replaces them by the findings of today, whose weeks have no events.
+    writer.execute(
+        Sql.of("INSERT INTO findings SELECT * REPLACE (now64(3) AS computed_at) FROM findings"));
+    worker.resume();
     report.atMost("all findings: CPU with that of ClickHouse, s", (double) nanos / 1e9, 10);
     report.add("all findings: series", (double) countRows(analyst, "internal_series"));
     report.add("rows of v_findings", (double) countRows(analyst, "v_findings"));

@@ -28,15 +28,23 @@ record ActiveHours(WordSource source) {
   private static final int MAX_DAY_HOURS = 14;
   private static final double MIN_COVERED_SHARE = 0.8;
 
-  /** One row. An hour of the week counts from Monday 00:00. In India, it starts at minute 30. */
+  /**
+   * One row. An hour of the week counts from Monday 00:00. In India, it starts at minute 30. These
+   * are the hours of v_employee_metrics_hourly, which would merge all events first.
+   */
   private static final String ACTIVITY =
       """
       WITH toTimeZone(hour, {zone:String}) AS local
       SELECT countResample(0, 168, 1)(toUInt32(toDayOfWeek(local, 1) * 24 + toHour(local))) AS hours_of_week,
              count() AS total, uniqExact(source, person_id) AS accounts, uniqExact(toDate(local)) AS days,
              max(toMinute(local)) AS minute
-      FROM v_employee_metrics_hourly
-      WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
+      FROM (
+        SELECT source, person_id, hour FROM internal_employee_windows
+        WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
+        UNION DISTINCT
+        SELECT source, person_id, toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC') AS hour FROM internal_events_unmerged
+        WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
+          AND late = 1 AND person_id <> '' AND length(contributions) > 0)
       """;
 
   /** A working day; {@code start} is an hour of the day, and the day may end after midnight. */

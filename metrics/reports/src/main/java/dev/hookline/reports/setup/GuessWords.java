@@ -16,6 +16,7 @@ record GuessWords(WordSource source, PeopleVisibility people) {
   private static final String PERIOD =
       "org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}";
   private static final String ALL = PERIOD + ", repo_id = 0, team = '', service = ''";
+  private static final WordList NO_WORDS = WordList.of("", "", "", List.of(), List.of());
 
   WordList readRobots() {
     String query =
@@ -47,6 +48,9 @@ record GuessWords(WordSource source, PeopleVisibility people) {
   }
 
   WordList readRepositories() {
+    if (hasNone("fact_deployments WHERE org = {org:String} AND method IN ('api', 'flux')")) {
+      return NO_WORDS;
+    }
     String query = "SELECT * EXCEPT fitting FROM internal_manifest_paths(%s)".formatted(PERIOD);
     String about = "A deployment needs the repository of its code. Replace any word in capitals.";
     return list("repositories", "Repositories of reported services", about, query, this::reported);
@@ -75,6 +79,9 @@ record GuessWords(WordSource source, PeopleVisibility people) {
   }
 
   WordList readPushes() {
+    if (hasNone("pushes WHERE org = {org:String} AND source = 'gitea'")) {
+      return NO_WORDS;
+    }
     String query = "SELECT * FROM internal_truncated_changes(%s)".formatted(ALL);
     String about =
         "Gitea lists only five commits of a push. To fetch the others for the last 7 days, set"
@@ -100,6 +107,11 @@ record GuessWords(WordSource source, PeopleVisibility people) {
     Meaning meaning =
         new Meaning("Each counts for the team with most changes.", DecidedBy.DEFAULT, false);
     return Word.of(service, row.number("deployments"), "deployment", meaning, List.of(edit));
+  }
+
+  /** Planning a view takes far longer than this scan, which most organisations pass. */
+  private boolean hasNone(String rows) {
+    return source.rows(source.bind("SELECT 1 FROM " + rows + " LIMIT 1")).isEmpty();
   }
 
   private WordList list(

@@ -39,7 +39,8 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
    * A kind of events.
    *
    * @param events how many are stored, formatted
-   * @param last when the last event was received, in UTC; empty if no event was
+   * @param last when the last event was received, in UTC, or its hour if that is over 30 days ago;
+   *     empty if no event was received
    * @param advice what to do; empty if events have arrived
    */
   public record KindState(
@@ -53,17 +54,19 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
    */
   public record Step(String title, String about, String command, boolean isConfigured) {}
 
-  // The first table counts each event once. Only the second table knows when an event was received.
+  // The first table counts each event once. Only the second table knows when an event was received,
+  // and its skip index finds the recent events.
   private static final String EVENTS =
       """
+      WITH now64(3, 'UTC') - INTERVAL 30 DAY AS since
       SELECT source, event_type, sum(n) AS total,
              formatDateTime(max(at), '%Y-%m-%d %H:%i', 'UTC') AS last
       FROM (
-        SELECT source, event_type, events AS n, toDateTime64(0, 3, 'UTC') AS at
+        SELECT source, event_type, events AS n, least(toDateTime64(hour, 3, 'UTC'), since) AS at
         FROM events_by_hour FINAL WHERE org = {org:String}
         UNION ALL
         SELECT source, event_type, 0, max(received_at)
-        FROM internal_events_unmerged WHERE org = {org:String} GROUP BY source, event_type)
+        FROM internal_events_unmerged WHERE org = {org:String} AND received_at >= since GROUP BY source, event_type)
       GROUP BY source, event_type ORDER BY total DESC LIMIT 500 BY source
       """;
 
