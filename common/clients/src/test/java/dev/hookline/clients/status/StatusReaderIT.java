@@ -61,7 +61,7 @@ class StatusReaderIT {
             URI.create(server.httpUrl()), server.user(), server.password(), "default");
     Stream.of(
             "CREATE TABLE internal_events_unmerged ENGINE = MergeTree ORDER BY () AS SELECT now() AS received_at, 1 AS payload_size",
-            "CREATE VIEW v_rejected_events AS SELECT '' AS state",
+            "CREATE VIEW v_rejected_events AS SELECT '' AS state, '' AS reason",
             "CREATE VIEW v_completeness AS SELECT 0 AS missing")
         .map(Sql::of)
         .forEach(client::execute);
