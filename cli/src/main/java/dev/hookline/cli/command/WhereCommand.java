@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = "Say whether an issue is live, or what became of a delivery.",
     footer = {
       "",
-      "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."
+      "The exit code is 1 if nothing matches. docs/read/search.md has examples."
     })
 public final class WhereCommand extends JsonCommand {
 
