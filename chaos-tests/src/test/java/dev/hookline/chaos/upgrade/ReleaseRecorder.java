@@ -60,9 +60,12 @@ class ReleaseRecorder {
   /** The job's state is kept at least as long as the topic's records. */
   private static final Duration RETENTION = Duration.ofDays(50 * 365);
 
-  private static final String DORA =
-      "v_dora(org = 'acme', repo_id = 0, team = '', service = '', period = 'week', tz = 'UTC',"
-          + " `from` = '2026-01-01 00:00:00', `to` = '2026-02-01 00:00:00')";
+  /** ClickHouse does not list the columns of a view with parameters. */
+  private static final List<String> VIEWS_WITH_PARAMETERS =
+      List.of(
+          "v_dora(org = 'acme', repo_id = 0, team = '', service = '', period = 'week', tz = 'UTC',"
+              + " `from` = '2026-01-01 00:00:00', `to` = '2026-02-01 00:00:00')",
+          "v_review_queue(at = '2026-02-01 00:00:00')");
 
   /** docs/reference/stability.md lists the columns that are left out. */
   private static final String STABLE_COLUMNS =
@@ -156,8 +159,10 @@ class ReleaseRecorder {
 
   private static List<String> stableColumns(RunningStack stack) {
     List<String> columns = new ArrayList<>(stack.rows(STABLE_COLUMNS));
-    for (String row : stack.rows("DESCRIBE (SELECT * FROM " + DORA + ")")) {
-      columns.add(DORA + "\t" + row.strip());
+    for (String view : VIEWS_WITH_PARAMETERS) {
+      for (String row : stack.rows("DESCRIBE (SELECT * FROM " + view + ")")) {
+        columns.add(view + "\t" + row.strip());
+      }
     }
     return columns;
   }
