@@ -220,7 +220,7 @@ public final class GatewayBench extends Benchmark {
   /** Returns one of the gateway's metrics. A counter that has never counted is not listed. */
   private double metric(String name) throws IOException {
     String metrics = Http.get(URI.create(adminUrl + "/metrics"), TIMEOUT).body();
-    Matcher value = Pattern.compile(Pattern.quote(name) + " (\\S+)").matcher(metrics);
+    Matcher value = Pattern.compile("(?m)^\\w*" + Pattern.quote(name) + " (\\S+)").matcher(metrics);
     return value.find() ? Double.parseDouble(value.group(1)) : 0;
   }
 
