@@ -27,6 +27,11 @@ record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T>
   }
 
   @Override
+  public void validateTarget() throws IOException, InterruptedException {
+    CheckedConnection.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
+  }
+
+  @Override
   public List<String> inexactViews() throws IOException, InterruptedException {
     return CheckedConnection.inexactViews(writers.settings());
   }

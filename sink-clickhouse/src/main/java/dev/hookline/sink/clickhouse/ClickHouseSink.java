@@ -47,6 +47,14 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
   RowValidator<T> validator();
 
   /**
+   * Validates the table, its views and the user now, as each task does on startup.
+   *
+   * @throws TargetValidationException with all validation errors
+   * @throws IOException if the server does not respond within the retry budget
+   */
+  void validateTarget() throws IOException, InterruptedException;
+
+  /**
    * Asks the server which views outside {@link ClickHouseSinkBuilder#strictViews} may be inexact.
    *
    * @return one message for each view, with its name and the reason

@@ -74,6 +74,11 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id, AtomicBoolean hasCh
   }
 
   @Override
+  public void validateTarget() throws IOException, InterruptedException {
+    CheckedConnection.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
+  }
+
+  @Override
   public List<String> inexactViews() throws IOException, InterruptedException {
     return CheckedConnection.inexactViews(writers.settings());
   }

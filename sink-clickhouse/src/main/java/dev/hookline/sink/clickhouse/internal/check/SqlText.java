@@ -1,7 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
 /** Quotes SQL literals and identifiers. */
-final class SqlText {
+public final class SqlText {
   private SqlText() {}
 
   static String literal(String text) {
@@ -9,7 +9,7 @@ final class SqlText {
   }
 
   /** Quotes an identifier if necessary. */
-  static String identifier(String name) {
+  public static String identifier(String name) {
     return name.matches("[A-Za-z_][A-Za-z0-9_]*")
         ? name
         : "`" + name.replace("\\", "\\\\").replace("`", "\\`") + "`";

@@ -52,7 +52,7 @@ final class TableRules {
       return List.of(
           "its engine is "
               + table.engine()
-              + ", which has no deduplication window: use an engine of the MergeTree family");
+              + ", which has no deduplication window: use an engine of the MergeTree family. Instead of a Distributed table, write to the local table of a shard");
     }
     checkColumns();
     checkPartitionKey();

@@ -151,7 +151,7 @@ final class TargetCheck {
         derivedKey = systemTables.partitionExpression().compile(partitionKey);
       } catch (IllegalArgumentException | DateTimeException e) {
         problems.add(
-            "the sink cannot compute its partition key (%s): add partitionedBy(\"%s\", …)"
+            "the sink cannot compute its partition key (%s): add partitionedBy(\"%s\", …). For Flink SQL, partition the table by a column that the query computes"
                 .formatted(e.getMessage(), partitionKey));
       }
     }

@@ -13,14 +13,15 @@ import java.util.stream.Collectors;
  * @param name such as {@code DateTime64}
  * @param arguments types or literals, such as {@code 3} and {@code 'UTC'}
  */
-record ParsedType(String name, List<String> arguments) {
+public record ParsedType(String name, List<String> arguments) {
   /** Types whose arguments may have names. */
   private static final Set<String> NAMED = Set.of("Tuple", "Nested");
 
   private static final Pattern ELEMENT =
       Pattern.compile("(`(?:[^`\\\\]|\\\\.)+`|[A-Za-z_][A-Za-z0-9_]*)\\s+(\\S.*)");
 
-  static ParsedType parse(String text) {
+  /** Parses a type or a call of a function. Throws IllegalArgumentException if it is malformed. */
+  public static ParsedType parse(String text) {
     String trimmed = text.strip();
     int open = trimmed.indexOf('(');
     if (open < 0) {
@@ -50,7 +51,7 @@ record ParsedType(String name, List<String> arguments) {
   }
 
   /** Parses an argument of Tuple or Nested: a type with an optional name. */
-  static Element element(String argument) {
+  public static Element element(String argument) {
     Matcher matcher = ELEMENT.matcher(argument);
     return matcher.matches()
         ? new Element(matcher.group(1), matcher.group(2).strip())
@@ -62,7 +63,7 @@ record ParsedType(String name, List<String> arguments) {
    *
    * @param name as written, including quotes; empty if none
    */
-  record Element(String name, String type) {
+  public record Element(String name, String type) {
     private String canonical() {
       String normalized = ColumnTypes.normalized(type);
       return name.isEmpty() ? normalized : name + " " + normalized;

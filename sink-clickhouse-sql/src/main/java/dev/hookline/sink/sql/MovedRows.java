@@ -1,0 +1,88 @@
+package dev.hookline.sink.sql;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.apache.flink.api.common.functions.OpenContext;
+import org.apache.flink.api.common.functions.RichFlatMapFunction;
+import org.apache.flink.api.common.state.ValueState;
+import org.apache.flink.api.common.state.ValueStateDescriptor;
+import org.apache.flink.api.common.typeinfo.TypeInformation;
+import org.apache.flink.api.common.typeutils.TypeSerializer;
+import org.apache.flink.table.connector.sink.DynamicTableSink;
+import org.apache.flink.table.data.GenericRowData;
+import org.apache.flink.table.data.RowData;
+import org.apache.flink.table.data.RowData.FieldGetter;
+import org.apache.flink.table.types.logical.LogicalType;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.types.RowKind;
+import org.apache.flink.util.Collector;
+
+/**
+ * Deletes a key's old row if a change gives the key another position. The position consists of the
+ * columns outside the primary key that ORDER BY or PARTITION BY uses. ClickHouse replaces a row
+ * only at the same position.
+ *
+ * <p>The state has the position of each key that is not deleted. UPDATE_BEFORE cannot replace that
+ * state: Flink sends none for a second INSERT of a key, and a join can send it after the new row.
+ */
+final class MovedRows extends RichFlatMapFunction<RowData, RowData> {
+  private static final long serialVersionUID = 1L;
+
+  private final FieldGetter[] fields;
+  private final int[] positionFields;
+  private final FieldGetter[] positionGetters;
+  private final TypeInformation<RowData> positionType;
+  private transient TypeSerializer<RowData> serializer;
+  private transient ValueState<RowData> lastPosition;
+
+  MovedRows(RowType type, int[] positionFields, DynamicTableSink.Context context) {
+    RowType position =
+        RowType.of(
+            Arrays.stream(positionFields)
+                .mapToObj(i -> type.getTypeAt(i).copy(true))
+                .toArray(LogicalType[]::new));
+    this.fields = getters(type);
+    this.positionFields = positionFields;
+    this.positionGetters = getters(position);
+    this.positionType = context.createTypeInformation(position);
+  }
+
+  private static FieldGetter[] getters(RowType type) {
+    return IntStream.range(0, type.getFieldCount())
+        .mapToObj(i -> ValueConverters.getter(type, i))
+        .toArray(FieldGetter[]::new);
+  }
+
+  @Override
+  public void open(OpenContext context) {
+    serializer = getRuntimeContext().createSerializer(positionType);
+    lastPosition = getRuntimeContext().getState(new ValueStateDescriptor<>("position", serializer));
+  }
+
+  @Override
+  public void flatMap(RowData change, Collector<RowData> out) throws IOException {
+    Object[] position =
+        Arrays.stream(positionFields).mapToObj(i -> fields[i].getFieldOrNull(change)).toArray();
+    RowData last = lastPosition.value();
+    Object[] oldPosition = last == null ? position : values(last, positionGetters);
+    if (!Arrays.deepEquals(oldPosition, position)) {
+      GenericRowData tombstone = GenericRowData.ofKind(RowKind.DELETE, values(change, fields));
+      for (int i = 0; i < positionFields.length; i++) {
+        tombstone.setField(positionFields[i], oldPosition[i]);
+      }
+      out.collect(tombstone);
+    }
+    if (change.getRowKind() == RowKind.DELETE) {
+      lastPosition.clear();
+    } else {
+      // Flink may reuse the memory of the change.
+      lastPosition.update(serializer.copy(GenericRowData.of(position)));
+    }
+    out.collect(change);
+  }
+
+  private static Object[] values(RowData row, FieldGetter[] getters) {
+    return Arrays.stream(getters).map(getter -> getter.getFieldOrNull(row)).toArray();
+  }
+}

@@ -1,0 +1,121 @@
+package dev.hookline.sink.sql;
+
+import dev.hookline.sink.clickhouse.Column;
+import dev.hookline.sink.clickhouse.TableSchema;
+import dev.hookline.sink.clickhouse.TargetValidationException;
+import dev.hookline.sink.clickhouse.internal.check.SqlText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.flink.table.types.logical.BigIntType;
+import org.apache.flink.table.types.logical.BooleanType;
+import org.apache.flink.table.types.logical.RowType;
+import org.apache.flink.table.types.logical.RowType.RowField;
+
+/** Matches the columns and keys of Flink's table with those of ClickHouse's table, by name. */
+record TableMapping(DeclaredTable declared, StoredTable stored) {
+  /** Validates what the sink cannot: Flink's types and the primary key. */
+  void validate() throws TargetValidationException {
+    List<String> problems = new ArrayList<>();
+    if (stored.types().isEmpty()) {
+      problems.add(
+          "it does not exist, or the user may not see it: "
+              + declared.createStatement(stored.name()));
+    } else {
+      declared.type().getFields().forEach(field -> columnProblem(field).ifPresent(problems::add));
+      if (declared.hasPrimaryKey()) {
+        keyProblem()
+            .ifPresent(
+                problem ->
+                    problems.add(
+                        problem
+                            + ". This table would work: "
+                            + declared.createStatement(stored.name())));
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new TargetValidationException(stored.name(), problems);
+    }
+  }
+
+  private Optional<String> columnProblem(RowField field) {
+    String name = field.getName();
+    String definition =
+        SqlText.identifier(name) + " " + DeclaredTable.suggestedColumn(field).type();
+    String type = stored.types().get(name);
+    if (type == null) {
+      return Optional.of(
+          "column '%s' is missing: ALTER TABLE %s ADD COLUMN %s"
+              .formatted(name, stored.name(), definition));
+    }
+    try {
+      new ValueConverters(stored.serverZone()).of(field.getType(), Column.of(name, type).type());
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(
+          "column '%s' is %s in Flink and %s in ClickHouse: change its type in Flink, or ALTER TABLE %s MODIFY COLUMN %s"
+              .formatted(name, field.getType(), type, stored.name(), definition));
+    }
+  }
+
+  private Optional<String> keyProblem() {
+    List<String> names = declared.type().getFieldNames();
+    List<String> changelog = stored.changelogColumns();
+    if (changelog.isEmpty() || !stored.types().get(changelog.get(0)).matches("U?Int(64|128|256)")) {
+      return Optional.of(
+          "a PRIMARY KEY needs ReplacingMergeTree(version, is_deleted) with a UInt64 version. To append rows, remove the PRIMARY KEY");
+    }
+    if (!Collections.disjoint(names, changelog)) {
+      return Optional.of(
+          "the connector writes %s itself: remove them from Flink's table".formatted(changelog));
+    }
+    if (!stored.sortingKey().containsAll(declared.primaryKey())) {
+      return Optional.of(
+          "its ORDER BY must list each column of the PRIMARY KEY %s, or a merge would combine different keys"
+              .formatted(declared.primaryKey()));
+    }
+    if (!names.containsAll(stored.keyColumns())) {
+      return Optional.of(
+          "its ORDER BY and PARTITION BY use %s. Flink's table must have each of them, or an update would miss the old row"
+              .formatted(stored.keyColumns()));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The type of the sink's input. With a primary key, it ends with the version and the deletion
+   * flag.
+   */
+  RowType writtenType() {
+    List<RowField> fields = new ArrayList<>(declared.type().getFields());
+    if (declared.hasPrimaryKey()) {
+      fields.add(new RowField(stored.changelogColumns().get(0), new BigIntType(false)));
+      fields.add(new RowField(stored.changelogColumns().get(1), new BooleanType(false)));
+    }
+    return new RowType(fields);
+  }
+
+  RowDataMapper row() {
+    return mapper(writtenType().getFieldNames());
+  }
+
+  /** The columns are sorted by name, so that the state survives another order in Flink's table. */
+  RowDataMapper primaryKey() {
+    return mapper(declared.primaryKey().stream().sorted().toList());
+  }
+
+  /** The indexes of the fields outside the primary key that ORDER BY or PARTITION BY uses. */
+  int[] positionFields() {
+    return stored.keyColumns().stream()
+        .filter(column -> !declared.primaryKey().contains(column))
+        .mapToInt(declared.type()::getFieldIndex)
+        .toArray();
+  }
+
+  private RowDataMapper mapper(List<String> names) {
+    List<Column> columns =
+        names.stream().map(name -> Column.of(name, stored.types().get(name))).toList();
+    return new RowDataMapper(writtenType(), new TableSchema(columns), stored.serverZone());
+  }
+}
