@@ -1,12 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.flink.api.connector.source.Boundedness;
 import org.apache.flink.api.dag.Transformation;
 import org.apache.flink.configuration.ExecutionOptions;
 import org.apache.flink.core.execution.CheckpointingMode;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.streaming.api.operators.InputFormatOperatorFactory;
+import org.apache.flink.streaming.api.transformations.LegacySourceTransformation;
 import org.apache.flink.streaming.api.transformations.WithBoundedness;
 
 /** Validates that a job can commit blocks exactly once. */
@@ -26,7 +29,8 @@ public final class JobRules {
             "execution.checkpointing.mode is AT_LEAST_ONCE, so a restore could write rows twice:"
                 + " set it to EXACTLY_ONCE, or use the sink's delivery mode AT_LEAST_ONCE");
       }
-    } else if (!isBounded(List.of(blocks.getTransformation()))) {
+    } else if (!unboundedSources(List.of(blocks.getTransformation()))
+        .allMatch(JobRules::isInputFormat)) {
       throw new IllegalStateException(
           "the stream is unbounded and the job has no checkpoints, so the sink would never write:"
               + " set execution.checkpointing.interval");
@@ -39,15 +43,21 @@ public final class JobRules {
         switch (env.getConfiguration().get(ExecutionOptions.RUNTIME_MODE)) {
           case BATCH -> true;
           case STREAMING -> false;
-          case AUTOMATIC -> isBounded(env.getTransformations());
+          case AUTOMATIC -> unboundedSources(env.getTransformations()).findAny().isEmpty();
         };
     return !batch && env.getCheckpointConfig().isCheckpointingEnabled();
   }
 
-  private static boolean isBounded(List<Transformation<?>> outputs) {
+  /** Flink calls such a source unbounded, although it ends. SQL's VALUES is an example. */
+  private static boolean isInputFormat(Transformation<?> source) {
+    return source instanceof LegacySourceTransformation<?> legacy
+        && legacy.getOperatorFactory() instanceof InputFormatOperatorFactory;
+  }
+
+  private static Stream<Transformation<?>> unboundedSources(List<Transformation<?>> outputs) {
     return outputs.stream()
         .flatMap(output -> output.getTransitivePredecessors().stream())
-        .noneMatch(
+        .filter(
             step ->
                 step instanceof WithBoundedness source
                     && source.getBoundedness() != Boundedness.BOUNDED);
