@@ -147,6 +147,7 @@ class DocumentationTest {
     documents.add(ROOT.resolve("dev/releases/README.md"));
     documents.add(ROOT.resolve("dev/stand-in-images/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/README.md"));
+    documents.add(ROOT.resolve("sink-clickhouse-sql/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/example/README.md"));
     assertThat(documents).as("documents under " + ROOT).isNotEmpty();
     return documents;

@@ -1,0 +1,75 @@
+package dev.hookline.sink.sql;
+
+import com.clickhouse.client.api.Client;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.table.api.TableEnvironment;
+
+/** A session of Flink SQL, and a ClickHouse client with a database of its own. */
+final class SqlSession implements AutoCloseable {
+  static final String WINDOW = " SETTINGS non_replicated_deduplication_window = 100";
+
+  private final EmbeddedClickHouse server;
+  private final Client client;
+  private final TableEnvironment flink;
+
+  SqlSession(EmbeddedClickHouse server, String runtimeMode) {
+    this.server = server;
+    client =
+        new Client.Builder()
+            .addEndpoint(server.httpUrl())
+            .setUsername(server.user())
+            .setPassword(server.password())
+            .compressServerResponse(false)
+            .build();
+    flink =
+        TableEnvironment.create(
+            Configuration.fromMap(
+                Map.of(
+                    "execution.runtime-mode",
+                    runtimeMode,
+                    "parallelism.default",
+                    "2",
+                    "restart-strategy.type",
+                    "none",
+                    "table.local-time-zone",
+                    "UTC")));
+    clickHouse("CREATE DATABASE shop");
+  }
+
+  /** Runs a statement, and returns the first column of its rows. */
+  List<String> clickHouse(String statement) {
+    return client.queryAll(statement).stream().map(row -> row.getString(1)).toList();
+  }
+
+  TableEnvironment flink() {
+    return flink;
+  }
+
+  /** Declares Flink's table {@code t} for {@code shop.t}. */
+  void declare(String columns) {
+    flink.executeSql(
+        "CREATE TABLE t (%s) WITH ('connector' = 'hookline-clickhouse', 'database-name' = 'shop', 'table-name' = 't', %s)"
+            .formatted(columns, serverOptions()));
+  }
+
+  String serverOptions() {
+    return "'url' = '%s', 'username' = '%s', 'password' = '%s'"
+        .formatted(server.httpUrl(), EmbeddedClickHouse.WRITER, server.writerPassword());
+  }
+
+  /** Runs a statement in Flink, and waits for its job. */
+  void run(String statement) throws Exception {
+    flink.executeSql(statement).await(5, TimeUnit.MINUTES);
+  }
+
+  @Override
+  public void close() {
+    try (client) {
+      clickHouse("DROP DATABASE shop SYNC");
+    }
+  }
+}
