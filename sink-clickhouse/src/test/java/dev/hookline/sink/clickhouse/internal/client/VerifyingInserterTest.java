@@ -130,6 +130,23 @@ class VerifyingInserterTest {
     assertThat(table.queries).isEqualTo(1);
   }
 
+  @Test
+  void verifiesARestoredBlockIfTheClockWentBack() throws Exception {
+    long now = System.currentTimeMillis();
+    SealedBlock sealedTomorrow =
+        new SealedBlock(
+            block.token(),
+            now + 86_400_000,
+            3,
+            block.rawBytes(),
+            block.contentHash(),
+            block.frame());
+
+    new VerifyingInserter(table, NO_VIEWS, DeliveryMode.AT_LEAST_ONCE, now).insert(sealedTomorrow);
+
+    assertThat(table.queries).isEqualTo(1);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "running, false",
