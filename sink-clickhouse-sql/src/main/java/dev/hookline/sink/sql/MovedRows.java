@@ -73,7 +73,7 @@ final class MovedRows extends RichFlatMapFunction<RowData, RowData> {
       }
       out.collect(tombstone);
     }
-    if (change.getRowKind() == RowKind.DELETE) {
+    if (RowVersions.isRetraction(change)) {
       lastPosition.clear();
     } else {
       // Flink may reuse the memory of the change.

@@ -33,11 +33,15 @@ final class RowVersions implements MapFunction<RowData, RowData>, CheckpointedFu
     this.clock = clock;
   }
 
+  /** After a filter, Flink sends UPDATE_BEFORE even to a sink that has not asked for it. */
+  static boolean isRetraction(RowData change) {
+    return change.getRowKind() == RowKind.DELETE || change.getRowKind() == RowKind.UPDATE_BEFORE;
+  }
+
   @Override
   public RowData map(RowData change) {
     lastVersion = Math.max(lastVersion + 1, clock.millis() * 1_000_000);
-    return new JoinedRowData(
-        change, GenericRowData.of(lastVersion, change.getRowKind() == RowKind.DELETE));
+    return new JoinedRowData(change, GenericRowData.of(lastVersion, isRetraction(change)));
   }
 
   @Override

@@ -36,7 +36,8 @@ record StoredTable(
 
   private static final String TABLE =
       """
-      SELECT any(engine_full) AS definition, any(sorting_key) AS sorting, serverTimezone() AS zone
+      SELECT any(engine_full) AS definition, any(sorting_key) AS sorting, serverTimezone() AS zone,
+          concat(' ', sorting, ' ', any(partition_key)) AS keys
       FROM system.tables WHERE database = {database:String} AND name = {table:String}""";
 
   private static final String COLUMNS =
@@ -54,7 +55,9 @@ record StoredTable(
       List<String> keyColumns = new ArrayList<>();
       for (GenericRecord column : server.query(COLUMNS, name)) {
         types.put(column.getString("name"), column.getString("type"));
-        if (column.getLong("in_key") > 0) {
+        // The server does not mark a column if a key uses only its subcolumn, such as json.path.
+        String subcolumn = ".*\\W" + Pattern.quote(column.getString("name")) + "`?\\..*";
+        if (column.getLong("in_key") > 0 || table.getString("keys").matches(subcolumn)) {
           keyColumns.add(column.getString("name"));
         }
       }
