@@ -50,6 +50,9 @@ class DerivedPartitionIT {
         "toStartOfMonth(t64)",
         "toStartOfQuarter(t64)",
         "toStartOfYear(t64)",
+        "toDate(toDateTime(t64))",
+        "toYYYYMM(t64, 'Asia/Tokyo')",
+        "toStartOfDay(toDateTime(t, 'UTC'))",
         "day",
         "cast_day",
         "toYYYYMM(day)",
@@ -65,7 +68,14 @@ class DerivedPartitionIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"toYYYYMM(t64)", "toStartOfDay(t64)", "toMonday(t64)", "toDate(tokyo)"})
+  @ValueSource(
+      strings = {
+        "toYYYYMM(t64)",
+        "toStartOfDay(t64)",
+        "toMonday(t64)",
+        "toDate(tokyo)",
+        "toYYYYMM(toDateTime(t64))"
+      })
   void mixesNoPartitionsWhereTheServerOverflows(String key) throws Exception {
     write(sink(key, "1960-01-01", "1970-01-01", "2106-02-07", "2149-06-07"));
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.apache.flink.api.connector.sink2.Sink;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.core.execution.CheckpointingMode;
 import org.apache.flink.runtime.jobgraph.JobVertex;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
@@ -58,6 +60,17 @@ class PreCommitTopologyTest {
 
     assertThatThrownBy(env::getStreamGraph)
         .hasMessageContaining("execution.checkpointing.mode is AT_LEAST_ONCE");
+  }
+
+  @Test
+  void refusesAJobWithoutAFinalCheckpoint() {
+    String key = "execution.checkpointing.checkpoints-after-tasks-finish";
+    StreamExecutionEnvironment env =
+        new StreamExecutionEnvironment(Configuration.fromMap(Map.of(key, "false")));
+    env.enableCheckpointing(1000);
+    env.fromSequence(1, 10).sinkTo(sink());
+
+    assertThatThrownBy(env::getStreamGraph).hasMessageContaining(key);
   }
 
   private static ClickHouseSink<Long> sink() {

@@ -46,6 +46,7 @@ final class FailureClassifier {
           72, // CANNOT_PARSE_NUMBER
           117, // INCORRECT_DATA
           131, // TOO_LARGE_STRING_SIZE
+          190, // SIZES_OF_ARRAYS_DONT_MATCH: in a Nested column
           349, // CANNOT_INSERT_NULL_IN_ORDINARY_COLUMN
           395, // FUNCTION_THROW_IF_VALUE_IS_NON_ZERO: in a constraint or a view
           469, // VIOLATED_CONSTRAINT

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.flink.api.connector.source.Boundedness;
 import org.apache.flink.api.dag.Transformation;
+import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.ExecutionOptions;
 import org.apache.flink.core.execution.CheckpointingMode;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -28,6 +29,10 @@ public final class JobRules {
         throw new IllegalStateException(
             "execution.checkpointing.mode is AT_LEAST_ONCE, so a restore could write rows twice:"
                 + " set it to EXACTLY_ONCE, or use the sink's delivery mode AT_LEAST_ONCE");
+      }
+      if (!env.getConfiguration().get(CheckpointingOptions.ENABLE_CHECKPOINTS_AFTER_TASKS_FINISH)) {
+        throw new IllegalStateException(
+            "execution.checkpointing.checkpoints-after-tasks-finish is false, so the last rows of a stream would be lost: set it to true");
       }
     } else if (!unboundedSources(List.of(blocks.getTransformation()))
         .allMatch(JobRules::isInputFormat)) {

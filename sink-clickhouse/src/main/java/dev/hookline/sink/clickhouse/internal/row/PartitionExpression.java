@@ -99,19 +99,31 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
     };
   }
 
-  /** Returns the only argument of a function. */
+  /** Returns the argument of a function. The name of a time zone may follow a DateTime. */
   private Time argument(ParsedType call) {
+    if (call.arguments().size() == 2
+        && readsDateTime(call)
+        && call.arguments().get(1).startsWith("'")) {
+      return new Time(
+          indexOf(call.arguments().get(0)), ZoneId.of(call.arguments().get(1).replace("'", "")));
+    }
     if (call.arguments().size() != 1) {
       throw unsupported(call.name() + " with " + call.arguments());
     }
     return time(call.arguments().get(0));
   }
 
+  private boolean readsDateTime(ParsedType call) {
+    int column = indexOf(call.arguments().get(0));
+    return column >= 0 && type(column).startsWith("DateTime");
+  }
+
   private Time time(String expression) {
     StoredColumn column = stored.get(unquoted(expression));
     if (column == null) {
       ParsedType call = ParsedType.parse(expression);
-      if (call.name().equals("toDate")) {
+      if (call.name().equals("toDate")
+          || (call.name().equals("toDateTime") && readsDateTime(call))) {
         return argument(call);
       }
     } else if (indexOf(expression) >= 0) {
