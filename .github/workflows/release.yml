@@ -78,7 +78,9 @@ jobs:
           fi
           helm lint deploy/helm/hookline --values deploy/helm/example-values.yaml
           helm package deploy/helm/hookline --destination target/release
-      - name: Build the sink, and the example against it
+      - name: Run the SQL connector on each supported Flink
+        run: ./hookline test ShadedJarIT -Dflink.versions=1.20.3,2.2.1,2.3.0
+      - name: Build the SQL connector, the sink, and the example against the sink
         run: dev/releases/sink
       - name: Write the checksums
         working-directory: target/release
