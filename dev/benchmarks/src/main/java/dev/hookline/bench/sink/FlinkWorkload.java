@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.flink.api.common.JobID;
-import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.PipelineOptions;
@@ -22,6 +22,7 @@ import org.apache.flink.runtime.checkpoint.CompletedCheckpointStats;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
+import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Runs a job with a source and a sink on a MiniCluster in this process. It never restarts. */
@@ -33,13 +34,13 @@ final class FlinkWorkload implements Workload {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final VariantTask task;
-  private final Sink<NormalizedEvent> sink;
+  private final Consumer<DataStream<NormalizedEvent>> addSink;
   private MiniCluster cluster;
   private JobID job;
 
-  FlinkWorkload(VariantTask task, Sink<NormalizedEvent> sink) {
+  FlinkWorkload(VariantTask task, Consumer<DataStream<NormalizedEvent>> addSink) {
     this.task = task;
-    this.sink = sink;
+    this.addSink = addSink;
   }
 
   @Override
@@ -56,7 +57,7 @@ final class FlinkWorkload implements Workload {
     settings.set(WebOptions.CHECKPOINTS_HISTORY_SIZE, CHECKPOINT_HISTORY_SIZE);
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
     env.setParallelism(1);
-    RowSource.stream(env, task.rowsPerSecond()).sinkTo(sink).name(task.variant().label());
+    addSink.accept(RowSource.stream(env, task.rowsPerSecond()));
     JobGraph graph = env.getStreamGraph().getJobGraph();
     job = graph.getJobID();
     cluster =

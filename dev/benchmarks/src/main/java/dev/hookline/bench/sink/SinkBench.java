@@ -41,6 +41,19 @@ public final class SinkBench extends Benchmark {
           ALTER TABLE bench_events
           MODIFY SETTING parts_to_delay_insert = 1000000, parts_to_throw_insert = 1000000""");
 
+  private static final Sql CREATE_LARGE = Sql.of("CREATE TABLE bench_events AS normalized_events");
+  private static final Sql CREATE_SMALL =
+      Sql.of(
+          """
+          CREATE TABLE bench_events (INDEX by_ingest_block ingest_block TYPE bloom_filter GRANULARITY 1,
+            event_type LowCardinality(String), event_id String, repo_id UInt64, repo_name String,
+            payload_time DateTime64(3, 'UTC'), kafka_offset Int64, ingest_block UUID)
+          ENGINE = MergeTree PARTITION BY toYYYYMM(payload_time) ORDER BY kafka_offset
+          SETTINGS non_replicated_deduplication_window = 10000""");
+
+  private static final Path SQL_JAR =
+      ROOT.resolve("sink-clickhouse-sql/target/shaded/sink-clickhouse-sql.jar");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
@@ -72,35 +85,45 @@ public final class SinkBench extends Benchmark {
           .migrate();
       writer = new ClickHouseClient(url, server.user(), server.password(), VariantTask.DATABASE);
       if (rate > 0) {
-        run(Variant.EXACTLY_ONCE_1S, directory);
+        run(Variant.EXACTLY_ONCE_1S, RowSize.LARGE, directory);
         return;
       }
-      double client = run(Variant.CLIENT, directory);
+      double client = run(Variant.CLIENT, RowSize.LARGE, directory);
+      double sql = run(Variant.SQL_1S, RowSize.LARGE, directory);
+      double dataStream = run(Variant.EXACTLY_ONCE_1S, RowSize.LARGE, directory);
       double exactlyOnce =
-          Math.min(
-              run(Variant.EXACTLY_ONCE_1S, directory), run(Variant.EXACTLY_ONCE_5S, directory));
-      double atLeastOnce = run(Variant.AT_LEAST_ONCE, directory);
-      double jdbc = run(Variant.JDBC, directory);
+          Math.min(dataStream, run(Variant.EXACTLY_ONCE_5S, RowSize.LARGE, directory));
+      double atLeastOnce = run(Variant.AT_LEAST_ONCE, RowSize.LARGE, directory);
+      double jdbc = run(Variant.JDBC, RowSize.LARGE, directory);
+      double smallSql = run(Variant.SQL_1S, RowSize.SMALL, directory);
+      double smallDataStream = run(Variant.EXACTLY_ONCE_1S, RowSize.SMALL, directory);
+      double smallJdbc = run(Variant.JDBC, RowSize.SMALL, directory);
       report.atLeast("the slower exactly_once / client", exactlyOnce / client, 0.7);
       report.atLeast("at_least_once / client", atLeastOnce / client, 0.75);
       report.atLeast("the slower exactly_once / jdbc", exactlyOnce / jdbc, 3);
+      report.atLeast("sql_1s / exactly_once_1s", sql / dataStream, 0.8);
+      report.atLeast("sql_1s / jdbc", sql / jdbc, 3);
+      report.atLeast("small_sql_1s / small_exactly_once_1s", smallSql / smallDataStream, 0.8);
+      report.atLeast("small_sql_1s / small_jdbc", smallSql / smallJdbc, 3);
     }
   }
 
   /** Reports the figures of one variant, and returns its rows per second. */
-  private double run(Variant variant, DataDirectory directory)
+  private double run(Variant variant, RowSize size, DataDirectory directory)
       throws IOException, InterruptedException {
-    progress(variant.label());
-    writer.execute(Sql.of("CREATE TABLE bench_events AS normalized_events"));
+    String label = (size == RowSize.SMALL ? "small_" : "") + variant.label();
+    progress(label);
+    writer.execute(size == RowSize.SMALL ? CREATE_SMALL : CREATE_LARGE);
     if (rate == 0) {
       // Merges would slow down a fast variant more than a slow one.
       writer.execute(Sql.of("SYSTEM STOP MERGES bench_events"));
       writer.execute(ALLOW_MANY_PARTS);
     }
-    String files = directory.data(variant.label()).toString();
+    String files = directory.data(label).toString();
     VariantTask task =
         new VariantTask(
             variant,
+            size,
             server.httpUrl(),
             server.writerPassword(),
             server.pid(),
@@ -111,14 +134,17 @@ public final class SinkBench extends Benchmark {
     VariantTask.Result result = runInChildProcess(task);
     verifyRows(variant, result.rowsWritten());
     writer.execute(Sql.of("DROP TABLE bench_events SYNC"));
-    addFigures(variant.label() + ": ", result, new GcLog(task.file("gc.log")));
+    addFigures(label + ": ", result, new GcLog(task.file("gc.log")));
     FileTree.delete(Path.of(files));
     return result.rowsPerSecond();
   }
 
   private void verifyRows(Variant variant, long rowsWritten) {
     long rows = writer.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
-    long distinct = writer.one(Sql.of("SELECT uniqExact(event_id) FROM bench_events"), Long.class);
+    // The offset is the row's number. A bitmap counts millions exactly, with little memory.
+    long distinct =
+        writer.one(
+            Sql.of("SELECT groupBitmap(toUInt32(kafka_offset)) FROM bench_events"), Long.class);
     // The client repeats its prepared rows.
     if (rows != rowsWritten || (distinct != rows && variant != Variant.CLIENT)) {
       throw HooklineException.error(
@@ -156,7 +182,7 @@ public final class SinkBench extends Benchmark {
             "-XX:+ExitOnOutOfMemoryError",
             "--add-opens=java.base/java.util=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
-            "--class-path=" + System.getProperty("java.class.path"),
+            "--class-path=" + System.getProperty("java.class.path") + ":" + SQL_JAR,
             VariantMain.class.getName(),
             task.file("task.json").toString());
     String name = task.variant().label();

@@ -8,15 +8,20 @@ import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.connector.jdbc.JdbcConnectionOptions.JdbcConnectionOptionsBuilder;
 import org.apache.flink.connector.jdbc.JdbcExecutionOptions;
 import org.apache.flink.connector.jdbc.core.datastream.sink.JdbcSink;
+import org.apache.flink.streaming.api.datastream.DataStream;
+import org.apache.flink.table.api.TableDescriptor;
+import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
 /** Creates the compared sinks. */
 final class Sinks {
   /** About the rows of a full block of this project's sink. */
-  private static final int JDBC_BATCH_ROWS = 1000;
+  private static final Map<RowSize, Integer> JDBC_BATCH_ROWS =
+      Map.of(RowSize.LARGE, 1000, RowSize.SMALL, 50_000);
 
   /** As in the job. */
   private static final int PARALLEL_INSERTS = 2;
@@ -35,8 +40,8 @@ final class Sinks {
         .password(task.password())
         .database(VariantTask.DATABASE)
         .table(VariantTask.TABLE)
-        .schema(EventRows.SCHEMA)
-        .rowMapper(EventRows::write)
+        .schema(task.size().schema())
+        .rowMapper(task.size()::write)
         .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
         .flushInterval(FLUSH_INTERVAL)
         .parallelInserts(PARALLEL_INSERTS)
@@ -45,12 +50,32 @@ final class Sinks {
         .build();
   }
 
+  static void insertWithSql(VariantTask task, DataStream<NormalizedEvent> events) {
+    TableDescriptor target =
+        TableDescriptor.forConnector("hookline-clickhouse")
+            .option("url", task.url())
+            .option("username", VariantTask.USER)
+            .option("password", task.password())
+            .option("database-name", VariantTask.DATABASE)
+            .option("table-name", VariantTask.TABLE)
+            .option("sink.buffer-flush.interval", FLUSH_INTERVAL.toMillis() + " ms")
+            .option("sink.max-uncommitted-size", MAX_UNCOMMITTED_BYTES + " bytes")
+            .build();
+    SqlRows rows = new SqlRows(task.size());
+    StreamTableEnvironment tables = StreamTableEnvironment.create(events.getExecutionEnvironment());
+    tables
+        .createStatementSet()
+        .addInsert(target, tables.fromDataStream(events.map(rows, rows.type())))
+        .attachAsDataStream();
+  }
+
   static Sink<NormalizedEvent> jdbc(VariantTask task) {
+    RowSize size = task.size();
     return JdbcSink.<NormalizedEvent>builder()
-        .withQueryStatement(statement(), JdbcRow::fill)
+        .withQueryStatement(statement(size), (insert, event) -> JdbcRow.fill(size, insert, event))
         .withExecutionOptions(
             JdbcExecutionOptions.builder()
-                .withBatchSize(JDBC_BATCH_ROWS)
+                .withBatchSize(JDBC_BATCH_ROWS.get(size))
                 .withBatchIntervalMs(FLUSH_INTERVAL.toMillis())
                 .withMaxRetries(0)
                 .build())
@@ -66,8 +91,8 @@ final class Sinks {
                 .build());
   }
 
-  private static String statement() {
-    List<String> columns = EventRows.SCHEMA.columns().stream().map(Column::name).toList();
+  private static String statement(RowSize size) {
+    List<String> columns = size.schema().columns().stream().map(Column::name).toList();
     String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
     return "INSERT INTO %s (%s) VALUES (%s)"
         .formatted(VariantTask.TABLE, String.join(", ", columns), parameters);

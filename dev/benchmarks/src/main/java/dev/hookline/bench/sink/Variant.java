@@ -9,6 +9,8 @@ enum Variant {
   CLIENT(Duration.ZERO),
   EXACTLY_ONCE_1S(Duration.ofSeconds(1)),
   EXACTLY_ONCE_5S(Duration.ofSeconds(5)),
+  /** The shaded connector for Flink SQL, exactly once. */
+  SQL_1S(Duration.ofSeconds(1)),
   AT_LEAST_ONCE(Duration.ofSeconds(5)),
   /** Flink's JDBC sink with ClickHouse's driver. */
   JDBC(Duration.ofSeconds(5));

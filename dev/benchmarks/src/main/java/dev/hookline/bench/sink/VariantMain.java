@@ -5,10 +5,12 @@ import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.flink.api.connector.sink2.Sink;
 import org.slf4j.LoggerFactory;
 
 /** Measures one variant in a new process, so that the variants do not affect each other. */
@@ -63,11 +65,15 @@ final class VariantMain {
     return switch (task.variant()) {
       case CLIENT -> new ClientWorkload(task);
       case EXACTLY_ONCE_1S, EXACTLY_ONCE_5S ->
-          new FlinkWorkload(task, Sinks.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
-      case AT_LEAST_ONCE ->
-          new FlinkWorkload(task, Sinks.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
-      case JDBC -> new FlinkWorkload(task, Sinks.jdbc(task));
+          dataStream(Sinks.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
+      case AT_LEAST_ONCE -> dataStream(Sinks.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
+      case SQL_1S -> new FlinkWorkload(task, events -> Sinks.insertWithSql(task, events));
+      case JDBC -> dataStream(Sinks.jdbc(task));
     };
+  }
+
+  private Workload dataStream(Sink<NormalizedEvent> sink) {
+    return new FlinkWorkload(task, events -> events.sinkTo(sink).name(task.variant().label()));
   }
 
   private long countRows() {

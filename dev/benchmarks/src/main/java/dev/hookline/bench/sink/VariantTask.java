@@ -13,6 +13,7 @@ import java.util.List;
  */
 record VariantTask(
     Variant variant,
+    RowSize size,
     String url,
     String password,
     long serverPid,
