@@ -23,6 +23,7 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.RowData.FieldGetter;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.TimestampData;
+import org.apache.flink.table.data.binary.BinaryStringData;
 import org.apache.flink.table.types.logical.LogicalType;
 import org.apache.flink.table.types.logical.RowType;
 
@@ -87,12 +88,18 @@ record ValueConverters(ZoneId serverZone) {
 
   private static UnaryOperator<Object> text(ParsedType to) {
     return switch (to.name()) {
-      case "String" -> value -> ((StringData) value).toBytes();
+      case "String" -> value -> textOrBytes((StringData) value);
       case "UUID" -> value -> uuid(value.toString());
       // Unlike Java's own parser, this one never asks a name server.
       case "IPv4", "IPv6" -> value -> InetAddresses.forString(value.toString());
       default -> into(to, "FixedString|Enum8|Enum16|JSON", Object::toString);
     };
+  }
+
+  /** Returns the form that the value already has, because Flink's conversion is slow. */
+  private static Object textOrBytes(StringData value) {
+    boolean isText = value instanceof BinaryStringData lazy && lazy.getBinarySection() == null;
+    return isText ? value.toString() : value.toBytes();
   }
 
   /** Java's parser also accepts groups that are too short or too long, and changes their digits. */
