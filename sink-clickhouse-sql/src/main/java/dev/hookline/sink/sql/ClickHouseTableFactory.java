@@ -55,10 +55,10 @@ public final class ClickHouseTableFactory
     } catch (TargetValidationException e) {
       throw new ValidationException(e.getMessage(), e);
     } catch (IOException e) {
+      // Without its cause, because Flink's SQL client shows only the root cause.
       throw new ValidationException(
           "the table's definition cannot be read from %s: %s. Check 'url', 'username', 'password' and 'database-name'"
-              .formatted(options.connection().endpoint(), e.getMessage()),
-          e);
+              .formatted(options.connection().endpoint(), e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ValidationException("the validation of the table was interrupted", e);

@@ -20,7 +20,7 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     List<String> problems = new ArrayList<>();
     if (stored.types().isEmpty()) {
       problems.add(
-          "it does not exist, or the user may not see it: "
+          "it does not exist, or the user may not see it. To create it: "
               + declared.createStatement(stored.name()));
     } else {
       declared.type().getFields().forEach(field -> columnProblem(field).ifPresent(problems::add));
@@ -64,7 +64,7 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     List<String> changelog = stored.changelogColumns();
     if (changelog.isEmpty() || !stored.types().get(changelog.get(0)).matches("U?Int(64|128|256)")) {
       return Optional.of(
-          "a PRIMARY KEY needs ReplacingMergeTree(version, is_deleted) with a UInt64 version. To append rows, remove the PRIMARY KEY");
+          "a PRIMARY KEY needs ReplacingMergeTree(version, is_deleted) with a UInt64 version. If the query only appends, remove the PRIMARY KEY");
     }
     if (!Collections.disjoint(names, changelog)) {
       return Optional.of(

@@ -82,6 +82,7 @@ class ChangelogIT {
     job.start(QUERY, 1, 2, "");
     writeAndCompare("the start");
     List<String> committed = rows();
+    job.checkpoint(); // completes only after the previous commit has its response
     proxy.cut();
     job.emit(changelog.next());
     String checkpoint = job.checkpoint();

@@ -23,7 +23,7 @@ import org.apache.flink.types.Row;
 
 /** A job from {@link ChangeSource} into {@code shop.t}. It takes checkpoints only on request. */
 final class ChangelogJob {
-  static final Duration TIMEOUT = Duration.ofSeconds(120);
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final MiniCluster cluster;
   private final String serverOptions;

@@ -75,7 +75,7 @@ class ShadedJarIT {
               session.clickHouse(
                   "SELECT toString((number % 70 AS id, sum(number)))"
                       + numbers
-                      + " GROUP BY id ORDER BY id"));
+                      + " GROUP BY id HAVING count() % 2 = 0 ORDER BY id"));
     }
   }
 
@@ -95,7 +95,7 @@ class ShadedJarIT {
         """
         EXECUTE STATEMENT SET BEGIN
           INSERT INTO appends SELECT n FROM numbers;
-          INSERT INTO totals SELECT n % 70, SUM(n) FROM numbers GROUP BY n % 70;
+          INSERT INTO totals SELECT n % 70, SUM(n) FROM numbers GROUP BY n % 70 HAVING COUNT(*) % 2 = 0;
         END
         """);
   }
