@@ -1,21 +1,12 @@
 -- title: Queue time
 -- unit: seconds
 -- total: median
--- about: How long completed attempts of workflow runs waited for a runner while none of their jobs ran.
+-- about: The longest time that one of a commit's runs waited for a runner while none of its jobs ran.
 SELECT
-    ifNull(finished_at, started_at) AS at,
-    concat(repo_name, ' ', workflow) AS object,
-    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
+    at, object, title,
     toFloat64(queued_seconds) AS value,
-    finished_at IS NOT NULL AND queued_seconds IS NOT NULL AS counted,
-    multiIf(counted, '', finished_at IS NULL, 'not completed yet', 'no known wait of a job') AS why_not,
-    '' AS link,
-    url,
-    -- GitLab's events do not number the attempts.
-    concat('workflow_run:', toString(run_id), '/', toString(if(source = 'gitlab', 1, attempt))) AS entity_id
-FROM v_workflow_runs
-WHERE org = {org:String}
-    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
-    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({service:String} = '' OR (source, repo_id) IN (
-        SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
+    conclusion <> 'unfinished' AND queued_seconds IS NOT NULL AS counted,
+    multiIf(counted, '', conclusion = 'unfinished', conclusion, 'no known wait of a job') AS why_not,
+    link, url, entity_id
+FROM internal_explained_checks(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String},
+    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

@@ -2,21 +2,12 @@
 -- unit: share
 -- total: mean
 -- value: succeeded
--- about: Share of the completed attempts that succeeded. A workflow run has one attempt, and one more for each re-run.
+-- about: Share of the commits whose checks all passed. Only the last attempt of a run counts.
 SELECT
-    ifNull(finished_at, started_at) AS at,
-    concat(repo_name, ' ', workflow) AS object,
-    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
-    toNullable(toFloat64(conclusion = 'success')) AS value,
-    ifNull(conclusion, '') IN ('success', 'failure', 'timed_out', 'startup_failure') AS counted,
-    multiIf(counted, '', finished_at IS NULL, 'not completed yet', ifNull(conclusion, '')) AS why_not,
-    '' AS link,
-    url,
-    -- GitLab's events do not number the attempts.
-    concat('workflow_run:', toString(run_id), '/', toString(if(source = 'gitlab', 1, attempt))) AS entity_id
-FROM v_workflow_runs
-WHERE org = {org:String}
-    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
-    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({service:String} = '' OR (source, repo_id) IN (
-        SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
+    at, object, title,
+    toFloat64(succeeded) AS value,
+    succeeded IS NOT NULL AS counted,
+    if(counted, '', conclusion) AS why_not,
+    link, url, entity_id
+FROM internal_explained_checks(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String},
+    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

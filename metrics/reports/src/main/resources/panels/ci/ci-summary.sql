@@ -1,19 +1,18 @@
 -- title: CI at a glance
 -- order: 400
 -- chart: value
--- about: A run has one attempt, and one more for each re-run. Only completed attempts count, and each number is compared with the previous period. The success rate leaves out attempts that were cancelled or skipped. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of a run includes that wait. A service has all runs of its repositories. A difference between two periods may be chance. A faded bar is a period that has not ended.
-WITH finished_at AS at, ifNull(conclusion, '') IN ('success', 'failure', 'timed_out', 'startup_failure') AS is_decided
+-- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of the checks includes that wait. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
+WITH checked_at AS at, countIf(conclusion = 'cancelled') AS cancelled, if(conclusion = 'unfinished', NULL, queued_seconds) AS wait_seconds
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
-    ('Run attempts', 'runs', 'completed, with re-runs', count()) AS runs,
-    ('Success rate', 'success-rate', 'attempt',
-        avgOrNullIf(conclusion = 'success', is_decided), countIf(is_decided)) AS success_share,
-    ('Time of a run', 'run-time', 'successful attempt',
+    ('Checked commits', 'checked-commits', '', countIf(conclusion <> 'skipped')) AS commits,
+    ('Success rate', 'success-rate', 'commit', avgOrNull(succeeded), count(succeeded),
+        if(cancelled > 0, concat('; ', toString(cancelled), ' more cancelled'), '')) AS success_share,
+    ('Time of the checks', 'run-time', 'successful commit',
         quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success'), countIf(conclusion = 'success')) AS median_run_seconds,
-    ('Queue time', 'queue-time', 'attempt',
-        quantileExactInclusive(0.5)(queued_seconds), count(queued_seconds)) AS median_queue_seconds
-FROM v_workflow_runs
+    ('Queue time', 'queue-time', 'commit', quantileExactInclusive(0.5)(wait_seconds), count(wait_seconds)) AS median_queue_seconds
+FROM v_commit_checks
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (

@@ -46,10 +46,10 @@ FROM
     FROM
     (
         SELECT
-            source, repo_id, min(assumeNotNull(finished_at)) AS at,
+            source, repo_id, min(checked_at) AS at,
             [('RUN_TIME', toInt64(medianExact(run_seconds))), ('QUEUE_TIME', toInt64(medianExact(queued_seconds)))] AS measures
-        FROM v_workflow_runs WHERE org = {org:String} AND conclusion = 'success' AND finished_at >= {from:DateTime64(3, 'UTC')}
-        GROUP BY source, repo_id, toMonday(finished_at, {tz:String})
+        FROM v_commit_checks WHERE org = {org:String} AND conclusion = 'success' AND checked_at >= {from:DateTime64(3, 'UTC')}
+        GROUP BY source, repo_id, toMonday(checked_at, {tz:String})
     ) AS runs
     JOIN (SELECT source, repo_id, groupArray(service) AS services FROM v_services WHERE org = {org:String} GROUP BY ALL)
         AS repositories USING (source, repo_id)

@@ -17,7 +17,8 @@ import java.util.Map;
  *
  * <p>Each other column is a tuple: title, explanation, words, value. For a count, the words stand
  * below the value. A median or a share has the number of its objects as a fifth element, and the
- * words are their noun. The column's name gives the unit.
+ * words are their noun. An optional sixth element is a remark that follows them. The column's name
+ * gives the unit.
  */
 final class Headlines {
   private static final int TITLE = 0;
@@ -25,6 +26,7 @@ final class Headlines {
   private static final int WORDS = 2;
   private static final int VALUE = 3;
   private static final int OBJECTS = 4;
+  private static final int REMARK = 5;
 
   /** ClickHouse's default for period_start, in the rows that are grouped only by age. */
   private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
@@ -67,13 +69,15 @@ final class Headlines {
     boolean isPreviousCovered = rows.containsKey(new Group(2, ALL_PERIODS));
     boolean isComparable = isPreviousCovered && (unit != ColumnUnit.NUMBER || hasRangePassed);
     String words = definition.get(WORDS).asText();
+    JsonNode selected = rows.get(new Group(0, ALL_PERIODS));
+    String remark = selected == null ? "" : selected.get(column).path(REMARK).asText();
     return new Headline(
         definition.get(EXPLANATION).asText(),
         definition.get(TITLE).asText(),
         unit,
         current,
         isComparable ? measure(column, 1, ALL_PERIODS) : Measurement.UNKNOWN,
-        unit == ColumnUnit.NUMBER ? words : current.describe(unit, words),
+        unit == ColumnUnit.NUMBER ? words : current.describe(unit, words) + remark,
         filter.periods().stream().map(day -> measure(column, 0, day.toString()).value()).toList());
   }
 

@@ -220,8 +220,8 @@ final class IssueHistories {
           }
           h.expectPanel(
               "workflows",
-              "runs, flaky_runs_share, round(success_rate_share, 2), success_counts",
-              "4 0.5 0.71 5 of 7 attempts");
+              "runs, round(flaky_attempts_share, 2), round(success_rate_share, 2), success_counts",
+              "4 0.29 0.71 5 of 7 attempts");
         });
     histories.add(
         "a skipped job does not end the wait for a machine",

@@ -413,7 +413,7 @@ class PanelsIT {
   }
 
   /** The four weeks before the end, unless the pairs of names and values say otherwise. */
-  private static PanelFilter filter(String org, String... pairs) {
+  static PanelFilter filter(String org, String... pairs) {
     Map<String, String> input =
         new HashMap<>(Map.of("org", org, "from", "2026-02-02", "to", "2026-03-02"));
     for (int i = 0; i < pairs.length; i += 2) {
