@@ -2,6 +2,7 @@ package dev.hookline.bench.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.RowWriter;
 import java.lang.reflect.InvocationHandler;
@@ -25,12 +26,12 @@ final class JdbcRow implements InvocationHandler {
     this.statement = statement;
   }
 
-  /** Sets one parameter for each column of the schema, in its order. */
-  static void fill(RowSize size, PreparedStatement statement, NormalizedEvent event) {
+  /** Sets one parameter for each column of {@link EventRows#SCHEMA}, in its order. */
+  static void fill(PreparedStatement statement, NormalizedEvent event) {
     Class<?>[] types = {RowWriter.class};
     Object writer =
         Proxy.newProxyInstance(JdbcRow.class.getClassLoader(), types, new JdbcRow(statement));
-    size.write(event, (RowWriter) writer);
+    EventRows.write(event, (RowWriter) writer);
   }
 
   @Override

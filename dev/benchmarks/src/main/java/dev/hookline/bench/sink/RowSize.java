@@ -5,6 +5,9 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import org.apache.flink.types.Row;
 
 /** Which columns of an event are written. */
 enum RowSize {
@@ -36,5 +39,15 @@ enum RowSize {
         .string("repo_name", event.subject().repoName())
         .timestamp("payload_time", event.time().payloadTime())
         .integer("kafka_offset", event.receipt().kafkaOffset());
+  }
+
+  static Row smallRow(NormalizedEvent event) {
+    return Row.of(
+        event.receipt().eventType(),
+        event.identity().eventId(),
+        event.subject().repoId(),
+        event.subject().repoName(),
+        LocalDateTime.ofInstant(event.time().payloadTime(), ZoneOffset.UTC),
+        event.receipt().kafkaOffset());
   }
 }

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.connector.jdbc.JdbcConnectionOptions.JdbcConnectionOptionsBuilder;
 import org.apache.flink.connector.jdbc.JdbcExecutionOptions;
+import org.apache.flink.connector.jdbc.JdbcStatementBuilder;
 import org.apache.flink.connector.jdbc.core.datastream.sink.JdbcSink;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.table.api.TableDescriptor;
@@ -69,10 +71,38 @@ final class Sinks {
         .attachAsDataStream();
   }
 
-  static Sink<NormalizedEvent> jdbc(VariantTask task) {
+  /**
+   * The JDBC sink copies each value of its stream, so a small row must not carry its whole event.
+   */
+  static void insertWithJdbc(VariantTask task, DataStream<NormalizedEvent> events) {
+    if (task.size() == RowSize.LARGE) {
+      events.sinkTo(jdbc(task, JdbcRow::fill));
+      return;
+    }
+    events
+        .map(
+            RowSize::smallRow,
+            Types.ROW(
+                Types.STRING,
+                Types.STRING,
+                Types.LONG,
+                Types.STRING,
+                Types.LOCAL_DATE_TIME,
+                Types.LONG))
+        .sinkTo(
+            jdbc(
+                task,
+                (insert, row) -> {
+                  for (int i = 0; i < row.getArity(); i++) {
+                    insert.setObject(i + 1, row.getField(i));
+                  }
+                }));
+  }
+
+  private static <T> Sink<T> jdbc(VariantTask task, JdbcStatementBuilder<T> parameters) {
     RowSize size = task.size();
-    return JdbcSink.<NormalizedEvent>builder()
-        .withQueryStatement(statement(size), (insert, event) -> JdbcRow.fill(size, insert, event))
+    return JdbcSink.<T>builder()
+        .withQueryStatement(statement(size), parameters)
         .withExecutionOptions(
             JdbcExecutionOptions.builder()
                 .withBatchSize(JDBC_BATCH_ROWS.get(size))

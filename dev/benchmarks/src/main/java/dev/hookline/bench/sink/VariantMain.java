@@ -68,7 +68,7 @@ final class VariantMain {
           dataStream(Sinks.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
       case AT_LEAST_ONCE -> dataStream(Sinks.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
       case SQL_1S -> new FlinkWorkload(task, events -> Sinks.insertWithSql(task, events));
-      case JDBC -> dataStream(Sinks.jdbc(task));
+      case JDBC -> new FlinkWorkload(task, events -> Sinks.insertWithJdbc(task, events));
     };
   }
 
