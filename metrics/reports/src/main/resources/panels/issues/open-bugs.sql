@@ -11,7 +11,7 @@ SELECT
     quantileExactInclusive(0.5)(dateDiff('second', created_at, now64(3))) AS median_age_seconds,
     max(dateDiff('second', created_at, now64(3))) AS oldest_age_seconds
 FROM v_issues
-WHERE org = {org:String} AND resolved_at IS NULL AND is_bug
+WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND why_not IS NULL
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

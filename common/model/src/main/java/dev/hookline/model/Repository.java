@@ -7,11 +7,18 @@ package dev.hookline.model;
  * @param repoId the provider's id of the repository or project
  * @param name a current or former name; the current name has the highest version
  * @param defaultBranch default branch; empty if the newest event does not name it
+ * @param isArchived whether it is archived or deleted
  */
-public record Repository(Origin origin, long repoId, String name, String defaultBranch)
+public record Repository(
+    Origin origin, long repoId, String name, String defaultBranch, boolean isArchived)
     implements RepositoryObject {
   public Repository {
     name = Limits.text(name);
     defaultBranch = Limits.id(defaultBranch);
+  }
+
+  /** Creates a repository that is in use. */
+  public Repository(Origin origin, long repoId, String name, String defaultBranch) {
+    this(origin, repoId, name, defaultBranch, /* isArchived= */ false);
   }
 }

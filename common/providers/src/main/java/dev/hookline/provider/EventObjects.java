@@ -12,6 +12,7 @@ import dev.hookline.model.Push;
 import dev.hookline.model.Release;
 import dev.hookline.model.Repository;
 import dev.hookline.provider.NormalizedEvent.Credit;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the objects of an event: its accounts, its repository, and the provider's objects. */
 final class EventObjects {
+
+  /** For so long after a change of a repository, other events may still show its former state. */
+  private static final Duration STALE_STATE = Duration.ofMinutes(1);
 
   private EventObjects() {}
 
@@ -39,8 +43,14 @@ final class EventObjects {
     }
     String name = event.subject().repoName();
     if (event.repoId() > 0 && !name.isEmpty()) {
+      Duration lead = event.type().equals("repository") ? STALE_STATE : Duration.ZERO;
       objects.add(
-          new Repository(origin, event.repoId(), name, provider.defaultBranch(event.fields())));
+          new Repository(
+              event.latest(event.time().payloadTime().plus(lead), 0),
+              event.repoId(),
+              name,
+              provider.defaultBranch(event.fields()),
+              provider.isArchived(event)));
     }
     for (ModelObject object : provider.objects(event)) {
       withoutFutureTimes(object, event.receipt().receivedAt()).ifPresent(objects::add);

@@ -19,9 +19,11 @@ final class IssueScopes {
   record Project(List<Issue> issues, List<IssueTransition> transitions) {
     Rules rules(Scope scope, Organisation.Context context, StatusCategories categories) {
       String name = context.router().nameOf(scope.repository());
+      boolean isArchived = context.router().isArchived(scope.repository());
       return facts -> {
         IssueFacts rows =
-            IssueFacts.compute(context.catalog(), name, issues, transitions, categories);
+            IssueFacts.compute(
+                context.catalog(), name, issues, transitions, categories, isArchived);
         rows.issues().forEach(facts);
         rows.transitions().forEach(facts);
       };

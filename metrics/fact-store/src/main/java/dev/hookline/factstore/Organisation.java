@@ -182,13 +182,13 @@ final class Organisation {
       ObjectReader reader = new ObjectReader(clickHouse, org, heap);
       ObjectCache.Delta delta =
           objects.refresh(reader, Selections.shared(reader, catalog, ids), ids);
-      Map<RepositoryKey, String> previousNames = namesIn(delta, previous.router());
+      Map<RepositoryKey, RepositoryState> previousStates = statesIn(delta, previous.router());
       ScopeRouter.Changed changed =
           router.apply(delta.removed(), delta.added(), deliveryRows.keySet());
       shared = objects;
       context = new Context(catalog, router, null);
       addTasks(changed, fromNothing, tasks);
-      previousNames.forEach((key, name) -> addTasksIfRenamed(key, name, tasks));
+      previousStates.forEach((key, state) -> addTasksIfChanged(key, state, tasks));
     } catch (ClickHouseException e) {
       throw e;
     } catch (RuntimeException e) {
@@ -202,12 +202,19 @@ final class Organisation {
     }
   }
 
-  private static Map<RepositoryKey, String> namesIn(ObjectCache.Delta delta, ScopeRouter router) {
+  private record RepositoryState(String name, boolean isArchived) {
+    static RepositoryState of(RepositoryKey key, ScopeRouter router) {
+      return new RepositoryState(router.nameOf(key), router.isArchived(key));
+    }
+  }
+
+  private static Map<RepositoryKey, RepositoryState> statesIn(
+      ObjectCache.Delta delta, ScopeRouter router) {
     return Stream.concat(delta.removed().stream(), delta.added().stream())
         .filter(Repository.class::isInstance)
         .map(RepositoryKey::of)
         .distinct()
-        .collect(Collectors.toMap(key -> key, router::nameOf));
+        .collect(Collectors.toMap(key -> key, key -> RepositoryState.of(key, router)));
   }
 
   /** Returns whether a new context may change the facts of a scope that keeps its name. */
@@ -232,9 +239,9 @@ final class Organisation {
     }
   }
 
-  /** The name is in each row, and decides which workflows deploy. */
-  private void addTasksIfRenamed(RepositoryKey key, String previousName, List<Task> tasks) {
-    if (!context.router().nameOf(key).equals(previousName)) {
+  /** The name is in each row, and decides which workflows deploy. Archiving ends all waits. */
+  private void addTasksIfChanged(RepositoryKey key, RepositoryState previous, List<Task> tasks) {
+    if (!RepositoryState.of(key, context.router()).equals(previous)) {
       Stream.of(Scope.of(org, Scope.CI, key), Scope.of(org, Scope.ISSUES, key), deliveryScope(key))
           .filter(sizes::containsKey)
           .forEach(scope -> tasks.add(wholeTask(scope)));

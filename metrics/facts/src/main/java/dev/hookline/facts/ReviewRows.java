@@ -50,6 +50,9 @@ final class ReviewRows {
   }
 
   ReviewTurn turnOf(PullRequestHistory request, ReviewTimes times) {
+    if (changes.history().repository().isArchived()) {
+      return ReviewTurn.NONE;
+    }
     return ReviewTurn.of(
         request, times.ready(), byNumber.get(request.latest().number()), names.people());
   }

@@ -36,8 +36,8 @@ public final class ScopeObjects {
   private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
 
-  /** The original, the name and the default branch of each repository that an event has named. */
-  private final Map<String, List<String>> layout = new HashMap<>();
+  /** The original and the newest state of each repository that an event has named. */
+  private final Map<String, List<?>> layout = new HashMap<>();
 
   private final Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
   private final Catalog catalog;
@@ -104,7 +104,8 @@ public final class ScopeObjects {
     String original = directory.originalOf(key);
     Repository newest = directory.repositoryNames().withKey(original);
     if (newest != null && !newest.origin().source().equals("jira")) {
-      layout.put(key, List.of(original, newest.name(), newest.defaultBranch()));
+      layout.put(
+          key, List.of(original, newest.name(), newest.defaultBranch(), newest.isArchived()));
       if (!repositories.containsKey(original)) {
         repository(RepositoryKey.of(newest)).add(newest);
       }

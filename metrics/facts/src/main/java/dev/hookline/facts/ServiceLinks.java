@@ -109,6 +109,7 @@ final class ServiceLinks {
       }
       if (shipments.pending().get(change.index())
           && revert == null
+          && !isArchived()
           && changes.whyNot(change) == null) {
         pending.add(shipments.service().name());
       }
@@ -180,6 +181,10 @@ final class ServiceLinks {
     return covering;
   }
 
+  private boolean isArchived() {
+    return changes.history().repository().isArchived();
+  }
+
   private static List<List<Object>> outlines(List<Shipments> services) {
     return services.stream().map(shipments -> shipments.service().outline()).toList();
   }
@@ -199,7 +204,7 @@ final class ServiceLinks {
       return link.isOld() ? "before the first deployment" : null;
     }
     if (!covering(change).isEmpty()) {
-      return "not deployed yet";
+      return isArchived() ? "repository archived" : "not deployed yet";
     }
     return hasManifests ? "change of manifests" : "in no service's paths";
   }

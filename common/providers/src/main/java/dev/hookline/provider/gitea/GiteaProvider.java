@@ -87,6 +87,11 @@ public final class GiteaProvider extends HubSignatureProvider {
   }
 
   @Override
+  public boolean isArchived(ParsedEvent event) {
+    return GitHubPayloads.isArchived(event);
+  }
+
+  @Override
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     return Map.of(
         EVENT,

@@ -27,7 +27,9 @@ public final class RepositoryNames {
   private static final String ANY = "";
 
   private final NameIndex<Repository> newestByKey =
-      new NameIndex<>("repository", newest -> List.of(newest.name(), newest.defaultBranch()));
+      new NameIndex<>(
+          "repository",
+          newest -> List.of(newest.name(), newest.defaultBranch(), newest.isArchived()));
   private final NameIndex<String> keyByName = new NameIndex<>("full name");
   private final NameIndex<Set<String>> keysByShortName = new NameIndex<>("short name");
   private final NameIndex<Set<String>> keysByFormerShortName = new NameIndex<>("former name");

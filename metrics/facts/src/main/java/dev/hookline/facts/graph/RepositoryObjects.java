@@ -22,6 +22,7 @@ public final class RepositoryObjects {
   private final List<ModelObject> fromGit = new ArrayList<>();
   private String name = "";
   private String defaultBranch = "";
+  private boolean isArchived;
 
   /** Creates a repository without objects. */
   public RepositoryObjects(String source, long id) {
@@ -34,6 +35,7 @@ public final class RepositoryObjects {
     if (object instanceof Repository repository) {
       name = repository.name();
       defaultBranch = repository.defaultBranch();
+      isArchived = repository.isArchived();
     } else if (object.origin().source().equals(CloneObjects.SOURCE)) {
       fromGit.add(object);
       return;
@@ -83,6 +85,11 @@ public final class RepositoryObjects {
   /** Returns the newest name; empty if no event names it. */
   public String name() {
     return name;
+  }
+
+  /** Returns whether it is archived or deleted, so that nothing in it waits any more. */
+  public boolean isArchived() {
+    return isArchived;
   }
 
   /**

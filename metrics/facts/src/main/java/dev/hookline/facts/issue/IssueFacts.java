@@ -42,7 +42,13 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       String project,
       Collection<Issue> issues,
       Collection<IssueTransition> transitions) {
-    return compute(catalog, project, issues, transitions, StatusCategories.of(issues, transitions));
+    return compute(
+        catalog,
+        project,
+        issues,
+        transitions,
+        StatusCategories.of(issues, transitions),
+        /* isArchived= */ false);
   }
 
   /** Computes the rows of some issues of a project, with the categories of the whole project. */
@@ -51,7 +57,8 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       String project,
       Collection<Issue> issues,
       Collection<IssueTransition> transitions,
-      StatusCategories categories) {
+      StatusCategories categories,
+      boolean isArchived) {
     Map<Long, List<IssueTransition>> transitionsByIssue =
         transitions.stream()
             .sorted(BY_TIME)
@@ -69,7 +76,7 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         transitionRows.addAll(history);
         Resolution resolution = new Resolution(issue, history);
         Long cycleSeconds = categories.secondsInProgress(ownTransitions, resolution.resolvedAt());
-        issueRows.add(row(resolution, cycleSeconds, key, parentKey, project, catalog));
+        issueRows.add(row(resolution, cycleSeconds, key, parentKey, project, catalog, isArchived));
       }
     }
     return new IssueFacts(List.copyOf(issueRows), List.copyOf(transitionRows));
@@ -124,10 +131,14 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       String key,
       String parentKey,
       String project,
-      Catalog catalog) {
+      Catalog catalog,
+      boolean isArchived) {
     Issue issue = resolution.issue();
     Instant resolvedAt = resolution.resolvedAt();
     String whyNot = resolution.whyNot(catalog.issues().dropped());
+    if (isArchived && !resolution.category().equals(Resolution.DONE)) {
+      whyNot = "repository archived";
+    }
     return new IssueFact(
         issue.origin().org(),
         issue.origin().source(),

@@ -38,8 +38,10 @@ public record ReviewTurn(
     List<String> requestedTeams,
     boolean knowsRequests) {
 
-  private static final ReviewTurn NONE =
+  /** The turn of a pull request that waits for nobody. */
+  public static final ReviewTurn NONE =
       new ReviewTurn(null, null, null, List.of(), List.of(), false);
+
   private static final String AUTHOR = "author";
   private static final String REVIEWERS = "reviewers";
 

@@ -133,6 +133,12 @@ public final class ScopeRouter {
     return routes.directory().repositoryName(key.source(), key.repoId());
   }
 
+  /** Returns whether a repository is archived or deleted. */
+  public synchronized boolean isArchived(RepositoryKey key) {
+    Repository newest = routes.directory().repositoryNames().withKey(key.text());
+    return newest != null && newest.isArchived();
+  }
+
   /** Returns the names of the workflows whose runs are deployments of a repository. */
   public synchronized List<String> deployingWorkflows(RepositoryKey key) {
     return routes.directory().rulesFor(nameOf(key)).stream()
@@ -211,7 +217,11 @@ public final class ScopeRouter {
   }
 
   private static List<?> fields(Repository repository) {
-    return List.of(RepositoryKey.of(repository), repository.name(), repository.defaultBranch());
+    return List.of(
+        RepositoryKey.of(repository),
+        repository.name(),
+        repository.defaultBranch(),
+        repository.isArchived());
   }
 
   private void regroupRepositories(Set<String> changed) {

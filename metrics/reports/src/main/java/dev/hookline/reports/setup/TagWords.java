@@ -42,9 +42,10 @@ record TagWords(WordSource source, DeployedServices deployed) {
               UNION ALL
               SELECT source, repo_id, tag, published_at, true
               FROM releases FINAL WHERE org = {org:String} AND NOT is_prerelease) AS tagged
-        JOIN (SELECT source, repo_id, name AS repository FROM repositories FINAL
+        JOIN (SELECT source, repo_id, name AS repository, is_archived FROM repositories FINAL
               WHERE org = {org:String} ORDER BY version DESC, name DESC LIMIT 1 BY source, repo_id) AS named
         USING (source, repo_id)
+        WHERE NOT is_archived
         GROUP BY repository, tag)
       GROUP BY repository, replaceRegexpAll(tag, '[0-9]+([._-][0-9]+)+|[0-9a-f]{7,}|[0-9]+$', '0')
       ORDER BY tags DESC, newest_at DESC, repository, newest_tag LIMIT {limit:UInt32}

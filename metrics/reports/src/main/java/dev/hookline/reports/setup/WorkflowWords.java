@@ -37,9 +37,10 @@ record WorkflowWords(WordSource source, DeployedServices deployed) {
               WHERE org = {org:String} AND conclusion = 'success' AND completed_at >= {from:DateTime64(3, 'UTC')}
                 AND (multiSearchAny(lower(name), {texts:Array(String)}) OR has({jobs:Array(String)}, name))) AS jobs
         USING (source, repo_id, run_id, attempt)) AS successful
-      JOIN (SELECT source, repo_id, name AS repository, default_branch FROM repositories FINAL
+      JOIN (SELECT source, repo_id, name AS repository, default_branch, is_archived FROM repositories FINAL
             WHERE org = {org:String} ORDER BY version DESC, name DESC LIMIT 1 BY source, repo_id) AS named
       USING (source, repo_id)
+      WHERE NOT is_archived
       GROUP BY repository, workflow, job
       ORDER BY multiSearchAny(lower(workflow), {texts:Array(String)}) OR job != '' DESC, successes DESC, repository, workflow, job
       LIMIT {limit:UInt32}

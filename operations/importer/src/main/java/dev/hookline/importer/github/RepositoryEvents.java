@@ -93,6 +93,9 @@ record RepositoryEvents(
         List.of("id", "name", "full_name", "private", "html_url", "default_branch")) {
       repositoryFields.set(field, repository.get(field));
     }
+    if (repository.path("archived").asBoolean()) {
+      repositoryFields.put("archived", true);
+    }
     if (eventType.equals("push")) {
       repositoryFields.put("pushed_at", at.getEpochSecond());
     }
