@@ -12,7 +12,6 @@ import dev.hookline.model.Push;
 import dev.hookline.model.Release;
 import dev.hookline.model.Repository;
 import dev.hookline.provider.NormalizedEvent.Credit;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the objects of an event: its accounts, its repository, and the provider's objects. */
 final class EventObjects {
-
-  /** For so long after a change of a repository, other events may still show its former state. */
-  private static final Duration STALE_STATE = Duration.ofMinutes(1);
 
   private EventObjects() {}
 
@@ -43,19 +39,28 @@ final class EventObjects {
     }
     String name = event.subject().repoName();
     if (event.repoId() > 0 && !name.isEmpty()) {
-      Duration lead = event.type().equals("repository") ? STALE_STATE : Duration.ZERO;
-      objects.add(
-          new Repository(
-              event.latest(event.time().payloadTime().plus(lead), 0),
-              event.repoId(),
-              name,
-              provider.defaultBranch(event.fields()),
-              provider.isArchived(event)));
+      objects.add(repository(event, origin, provider.defaultBranch(event.fields())));
     }
     for (ModelObject object : provider.objects(event)) {
       withoutFutureTimes(object, event.receipt().receivedAt()).ifPresent(objects::add);
     }
     return objects.subList(0, Math.min(objects.size(), Limits.MAX_OBJECTS));
+  }
+
+  /** Only GitHub's format tells the state. The events that change the state have no event time. */
+  private static Repository repository(ParsedEvent event, Origin ofEvent, String defaultBranch) {
+    String change = event.type().equals("repository") ? event.action() : "";
+    Instant receivedAt = event.receipt().receivedAt();
+    Origin origin =
+        switch (change) {
+          case "archived", "unarchived" ->
+              event.latest(event.fields().time("repository.updated_at").orElse(receivedAt), 1);
+          case "deleted" -> event.latest(receivedAt, 1);
+          default -> ofEvent;
+        };
+    boolean isArchived = change.equals("deleted") || event.fields().isTrue("repository.archived");
+    return new Repository(
+        origin, event.repoId(), event.subject().repoName(), defaultBranch, isArchived);
   }
 
   /**

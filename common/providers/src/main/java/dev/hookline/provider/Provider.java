@@ -164,11 +164,6 @@ public interface Provider {
     return "";
   }
 
-  /** Returns whether the event says that its repository is archived or deleted. */
-  default boolean isArchived(ParsedEvent event) {
-    return false;
-  }
-
   /**
    * Returns the headers that the provider would send, with the signature and without Content-Type.
    *

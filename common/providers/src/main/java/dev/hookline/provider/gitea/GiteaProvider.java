@@ -87,11 +87,6 @@ public final class GiteaProvider extends HubSignatureProvider {
   }
 
   @Override
-  public boolean isArchived(ParsedEvent event) {
-    return GitHubPayloads.isArchived(event);
-  }
-
-  @Override
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     return Map.of(
         EVENT,

@@ -4,7 +4,6 @@ import dev.hookline.provider.Actor;
 import dev.hookline.provider.EventTimeRule;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Subject;
-import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ public final class GitHubPayloads {
   private static final String SENDER = "sender";
   private static final String REPOSITORY_ID = "repository.id";
   private static final String REPOSITORY_NAME = "repository.full_name";
-  private static final String ARCHIVED = "repository.archived";
 
   private static final Map<String, String> MAIN_OBJECTS =
       Map.of(
@@ -65,12 +63,6 @@ public final class GitHubPayloads {
         GitHubCredits.read(eventType, action, sender, fields));
   }
 
-  /** Implements {@link GitHubProvider#isArchived}. */
-  public static boolean isArchived(ParsedEvent event) {
-    return event.fields().isTrue(ARCHIVED)
-        || (event.type().equals("repository") && event.action().equals("deleted"));
-  }
-
   private static String timeCondition(String eventType, String action, Fields fields) {
     boolean merged =
         eventType.equals("pull_request")
@@ -82,7 +74,8 @@ public final class GitHubPayloads {
   /** Returns a new tree with the fields of an event type, and further paths. */
   public static PathTree treeOf(String eventType, List<String> furtherPaths) {
     List<String> paths =
-        new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME, DEFAULT_BRANCH, ARCHIVED));
+        new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME, DEFAULT_BRANCH));
+    paths.addAll(List.of("repository.archived", "repository.updated_at"));
     paths.addAll(GitHubAccounts.paths(SENDER));
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(GitHubEventTimes.TABLE.paths(eventType));

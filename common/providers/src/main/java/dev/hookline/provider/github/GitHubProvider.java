@@ -85,11 +85,6 @@ public final class GitHubProvider extends HubSignatureProvider {
   }
 
   @Override
-  public boolean isArchived(ParsedEvent event) {
-    return GitHubPayloads.isArchived(event);
-  }
-
-  @Override
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put(EVENT, webhook.eventType());
