@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param sha released commit; empty if the event names only the tag
  * @param isPrerelease whether it is a pre-release
  * @param createdAt when it was created
- * @param publishedAt when it was published
+ * @param publishedAt when it was published, or promoted from a pre-release
  * @param url its page
  */
 public record Release(

@@ -5,6 +5,7 @@ import dev.hookline.model.Release;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -17,6 +18,9 @@ final class GitHubReleases {
     release: id tag_name target_commitish prerelease created_at published_at updated_at html_url
     """);
 
+  /** GitHub also sends the action released within seconds of an ordinary publication. */
+  private static final Duration MIN_PROMOTION_DELAY = Duration.ofMinutes(1);
+
   private GitHubReleases() {}
 
   static List<ModelObject> read(ParsedEvent event) {
@@ -26,11 +30,16 @@ final class GitHubReleases {
     if (event.repoId() == 0 || id == 0 || publishedAt == null) {
       return List.of();
     }
+    // A promoted pre-release keeps its published_at. Its promotion wins over each later edit.
+    Instant updatedAt = fields.time("updated_at").orElse(publishedAt);
+    boolean isPromotion =
+        event.action().equals("released")
+            && updatedAt.isAfter(publishedAt.plus(MIN_PROMOTION_DELAY));
     return List.of(
         new Release(
-            // A pre-release that becomes a release keeps its time of publication.
-            event.latest(
-                fields.time("updated_at").orElse(publishedAt), fields.isTrue("prerelease") ? 0 : 1),
+            isPromotion
+                ? event.earliest(updatedAt)
+                : event.latest(updatedAt, fields.isTrue("prerelease") ? 0 : 1),
             event.repoId(),
             id,
             fields.text("tag_name"),
@@ -38,7 +47,7 @@ final class GitHubReleases {
             /* sha= */ "",
             fields.isTrue("prerelease"),
             fields.time("created_at").orElse(publishedAt),
-            publishedAt,
+            isPromotion ? updatedAt : publishedAt,
             fields.text("html_url")));
   }
 }
