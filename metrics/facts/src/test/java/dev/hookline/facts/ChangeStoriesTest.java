@@ -20,6 +20,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ChangeStoriesTest {
 
   @ParameterizedTest
+  @CsvSource({
+    "Merge #12 and #13 into one form, 1",
+    "Merge #12, 0",
+    "Merge #12 #13, 0",
+    "Merge #12: Add a form, 0",
+    "Merge #12 into main, 0"
+  })
+  void aSubjectWithNumbersIsAMergeOnlyInTheFormsOfTools(String subject, int changes) {
+    Story story = new Story("github");
+    story.push("main", commit("a", subject));
+
+    assertThat(story.rows("").all(ChangeFact.class)).hasSize(changes);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"github", "gitlab"})
   void aPromotionShipsTheFeaturesAndIsNotDeployedBeforeItsMerge(String source) {
     Story story = new Story(source);

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class BranchLog {
   private static final Pattern MERGE_OF_BRANCH =
       Pattern.compile("Merge '?(?:origin/|upstream/)?([^ ']+)'?(?: into \\S+)?");
+  private static final Pattern MERGE_OF_REQUESTS =
+      Pattern.compile("Merge #\\d[\\d#, ]*(?::.*| (?:from|into) \\S+)?");
 
   private final CloneObjects git;
   private final Patterns mergeSubjects;
@@ -74,7 +76,8 @@ public final class BranchLog {
     Patterns.Decision decision = mergeSubjects.decide(List.of(commit.subject()));
     Matcher merge = MERGE_OF_BRANCH.matcher(commit.subject());
     return decision.decidedBy() == DecidedBy.NOBODY
-        ? merge.matches() && first(merge.group(1)) != null
+        ? MERGE_OF_REQUESTS.matcher(commit.subject()).matches()
+            || (merge.matches() && first(merge.group(1)) != null)
         : decision.matches();
   }
 

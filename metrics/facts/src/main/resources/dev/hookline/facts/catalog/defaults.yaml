@@ -73,10 +73,11 @@ hotfixes: [hotfix, hotfix/*, hotfix-*, hotfix_*, "hotfix *", "hotfix:*", "hotfix
 
 # Subjects of merge commits, which are no changes. They decide only if a commit's parents are not known.
 # "Merge X" and "Merge X into Y" are merges too, if X is a known branch.
+# So are "Merge #12", "Merge #12 #13", "Merge #12 into main" and "Merge #12: Title".
 merge_subjects:
   ["Merge branch '*", "Merge branches '*", "Merge remote-tracking branch*", "Merge remote branch '*",
    "Merge tag '*", "Merge tags '*", "Merge commit '*", "Merge commits '*", "Merge pull request #*",
-   "Merge pull request '*", "Merge PR #*", "Merge #*", "Merge https://*", "Merge ssh://*", "Merge git://*",
+   "Merge pull request '*", "Merge PR #*", "Merge https://*", "Merge ssh://*", "Merge git://*",
    "Merge github.com:*", "Merge gitlab.com:*"]
 
 # Branches that are cut from the line of development.
