@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.IncidentFact;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,24 @@ class CorrectionStoriesTest {
 
     assertThat(failed(rows)).containsExactly("acme/shop 2 incident");
     assertThat(incident(rows).correction()).isNull();
+  }
+
+  @Test
+  void correctedTimesDecideTheCauseAndTheRecovery() {
+    Story story = twoDeployments("github");
+    page(story, "Q1", "shop");
+    Instant start = story.rows("").rollouts().get(0).status().succeededAt().plusSeconds(60);
+    Instant end = start.plusSeconds(600);
+    String onlyEnd = "incident: Q1, resolved_at: '" + end + "'";
+
+    CaseRows rows = story.rowsByScope(correction(onlyEnd + ", opened_at: '" + start + "'"));
+
+    assertThat(failed(rows)).containsExactly("acme/shop 1 incident");
+    assertThat(rows.rollouts().get(0).stability().recoveredAt()).isEqualTo(end);
+    assertThat(incident(rows).openedAt()).isEqualTo(start);
+    assertThat(incident(rows).correction()).isEqualTo("Because");
+    assertThat(incident(story.rowsByScope(correction(onlyEnd))).openedAt()).isEqualTo(end);
+    assertThat(failed(story.rowsByScope(correction(onlyEnd + ", caused_by: none")))).isEmpty();
   }
 
   @Test

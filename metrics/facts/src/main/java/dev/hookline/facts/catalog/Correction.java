@@ -1,5 +1,6 @@
 package dev.hookline.facts.catalog;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param service the service of that deployment
  * @param counts whether the deployment is production; null if the rules decide
  * @param failed whether the deployment's rollout failed; null if the rules decide
+ * @param keepsCause whether the line sets only times, so that the rules find the incident's cause
+ * @param openedAt the incident's real start; null if the reported start holds
+ * @param resolvedAt the incident's real end; null if the reported end holds
  */
 public record Correction(
     String incident,
@@ -22,27 +26,51 @@ public record Correction(
     String service,
     @Nullable Boolean counts,
     @Nullable Boolean failed,
-    String why) {
+    String why,
+    boolean keepsCause,
+    @Nullable Instant openedAt,
+    @Nullable Instant resolvedAt) {
 
   /** What stands before the reason in the column {@code why_not}. */
   public static final String WHY_NOT_PREFIX = "corrected: ";
 
   private static final String NO_CAUSE = "none";
 
+  /** Creates a correction that sets no times. */
+  public Correction(
+      String incident,
+      String deployment,
+      String service,
+      @Nullable Boolean counts,
+      @Nullable Boolean failed,
+      String why) {
+    this(incident, deployment, service, counts, failed, why, /* keepsCause= */ false, null, null);
+  }
+
   static Correction read(Section entry) {
     return entry.has("incident") ? readForIncident(entry) : readForDeployment(entry);
   }
 
   private static Correction readForIncident(Section entry) {
-    entry.allow("incident", "caused_by", "service", "why");
-    String cause = entry.required("caused_by", "the id of a deployment, or to none");
+    entry.allow("incident", "caused_by", "service", "opened_at", "resolved_at", "why");
+    Instant openedAt = entry.time("opened_at");
+    Instant resolvedAt = entry.time("resolved_at");
+    if (openedAt != null && resolvedAt != null && resolvedAt.isBefore(openedAt)) {
+      throw entry.error("resolved_at", "must not be before opened_at; got " + resolvedAt);
+    }
+    boolean keepsCause = !entry.has("caused_by") && (openedAt != null || resolvedAt != null);
+    String cause =
+        keepsCause ? "" : entry.required("caused_by", "the id of a deployment, or to none");
     return new Correction(
         entry.required("incident", "the id or key of an incident"),
         cause.equalsIgnoreCase(NO_CAUSE) ? "" : cause,
         entry.text("service"),
         /* counts= */ null,
         /* failed= */ null,
-        readReason(entry));
+        readReason(entry),
+        keepsCause,
+        openedAt,
+        resolvedAt);
   }
 
   private static Correction readForDeployment(Section entry) {
@@ -83,7 +111,16 @@ public record Correction(
         hashIndex < 0
             ? incident
             : currentName.apply(incident.substring(0, hashIndex)) + incident.substring(hashIndex);
-    return new Correction(incidentKey, deployment, currentName.apply(service), counts, failed, why);
+    return new Correction(
+        incidentKey,
+        deployment,
+        currentName.apply(service),
+        counts,
+        failed,
+        why,
+        keepsCause,
+        openedAt,
+        resolvedAt);
   }
 
   /** Returns whether it corrects an incident, and not a deployment. */

@@ -1,5 +1,8 @@
 package dev.hookline.facts.catalog;
 
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -72,6 +75,15 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
       case "false" -> false;
       default -> throw error(key, "must be true or false; got '" + text(key) + "'");
     };
+  }
+
+  /** Returns null if the key is absent. */
+  @Nullable Instant time(String key) {
+    try {
+      return has(key) ? OffsetDateTime.parse(text(key)).toInstant() : null;
+    } catch (DateTimeParseException e) {
+      throw error(key, "must be a time such as 2026-10-05T14:30+02:00; got '" + text(key) + "'");
+    }
   }
 
   List<String> texts(String key) {

@@ -53,11 +53,13 @@ public final class Blame {
   /**
    * Records an incident with the rollout that caused it, if any, and returns the incident's row.
    */
-  public IncidentFact attach(String org, IncidentCandidate incident) {
+  public IncidentFact attach(String org, IncidentCandidate reported) {
+    Correction correction = corrections.of(reported);
+    IncidentCandidate incident = correction == null ? reported : reported.withTimesOf(correction);
     List<Rollouts> suspects = rolloutsOf(incident.suspects());
     List<String> suspectNames =
         suspects.stream().map(suspect -> suspect.service().name()).distinct().sorted().toList();
-    Verdict verdict = judge(incident, suspects);
+    Verdict verdict = judge(incident, suspects, correction);
     Cause cause = verdict.cause();
     String service = suspectNames.size() == 1 ? suspectNames.get(0) : null;
     if (cause != null) {
@@ -77,7 +79,7 @@ public final class Blame {
         cause == null ? IncidentFact.CausedBy.NONE : columnsOf(cause),
         cause != null,
         verdict.whyNot(),
-        verdict.correction());
+        correction != null && correction.keepsCause() ? correction.why() : verdict.correction());
   }
 
   /** Returns the time of the suspects' first rollout after a time, or {@link Instant#MAX}. */
@@ -100,9 +102,12 @@ public final class Blame {
     return incidentsByRollout.getOrDefault(rollout, List.of());
   }
 
-  private Verdict judge(IncidentCandidate incident, List<Rollouts> suspects) {
-    Correction correction = corrections.of(incident);
-    Verdict verdict = correction == null ? byRules(incident, suspects) : byCorrection(correction);
+  private Verdict judge(
+      IncidentCandidate incident, List<Rollouts> suspects, @Nullable Correction correction) {
+    Verdict verdict =
+        correction == null || correction.keepsCause()
+            ? byRules(incident, suspects)
+            : byCorrection(correction);
     Cause cause = verdict.cause();
     Correction clearing = cause == null ? null : corrections.clearing(cause.rollout());
     return clearing == null ? verdict : Verdict.withoutCause(clearing);

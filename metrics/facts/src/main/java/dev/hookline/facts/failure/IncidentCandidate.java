@@ -1,6 +1,7 @@
 package dev.hookline.facts.failure;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.facts.row.IncidentFact;
 import dev.hookline.facts.row.IssueFact;
@@ -102,6 +103,26 @@ public record IncidentCandidate(
         null,
         report.url(),
         "incident:" + report.id());
+  }
+
+  /** Returns the incident with the times of a correction. It never starts after its end. */
+  IncidentCandidate withTimesOf(Correction correction) {
+    Instant start = Objects.requireNonNullElse(correction.openedAt(), openedAt);
+    Instant end = correction.resolvedAt() == null ? resolvedAt : correction.resolvedAt();
+    return new IncidentCandidate(
+        source,
+        id,
+        key,
+        title,
+        words,
+        suspects,
+        end != null && end.isBefore(start) ? end : start,
+        end,
+        correction.resolvedAt() == null ? reworkUntil : end,
+        namedDeployment,
+        whyNot,
+        url,
+        entityId);
   }
 
   boolean isIssue() {

@@ -15,7 +15,9 @@ public final class CorrectionLine {
     String deployment = correction.deployment();
     if (correction.isOfIncident()) {
       line.add("incident: " + YamlText.of(correction.incident()));
-      line.add("caused_by: " + (deployment.isEmpty() ? "none" : YamlText.of(deployment)));
+      if (!correction.keepsCause()) {
+        line.add("caused_by: " + (deployment.isEmpty() ? "none" : YamlText.of(deployment)));
+      }
     } else {
       line.add("deployment: " + YamlText.of(deployment));
     }
@@ -27,6 +29,12 @@ public final class CorrectionLine {
     }
     if (correction.failed() != null) {
       line.add("failed: " + correction.failed());
+    }
+    if (correction.openedAt() != null) {
+      line.add("opened_at: " + correction.openedAt());
+    }
+    if (correction.resolvedAt() != null) {
+      line.add("resolved_at: " + correction.resolvedAt());
     }
     return line.add("why: " + YamlText.of(correction.why())).toString();
   }

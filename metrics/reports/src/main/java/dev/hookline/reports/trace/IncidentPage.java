@@ -45,7 +45,7 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
         : "%s; %s names the deployment of %s on %s as its cause."
             .formatted(
                 state,
-                incident.has("correction") ? "the catalog" : "it",
+                incident.text("link_method").equals("correction") ? "the catalog" : "it",
                 cause.text("service"),
                 wording.time(live));
   }

@@ -142,6 +142,8 @@ class CatalogDocumentTest {
           \\nincident:\\n  window: 1d # incident is not a key here
           services:\\n  a.b:\\n    path: x # services.a.b.repository is missing
           corrections:\\n  - {incident: Q1, why: x} # corrections[0].caused_by is missing
+          corrections:\\n  - {incident: Q1, opened_at: noon, why: x} # opened_at must be a time such as
+          corrections:\\n  - {incident: Q1, opened_at: 2026-10-05T14:30Z, resolved_at: 2026-10-05T15:10+02:00, why: x} # resolved_at must not be before opened_at
           corrections:\\n  - {incident: Q1, caused_by: none} # corrections[0].why is missing
           corrections:\\n  - {deployment: 1, why: x} # has no effect; add counts or failed
           corrections:\\n  - {deployment: 1, counts: no, why: x} # counts must be true or false
