@@ -2,7 +2,7 @@ INSERT INTO repositories (org, source, repo_id, name, default_branch, version)
 SELECT 'acme', *, 'main', 2 FROM values(
     ('github', 1, 'acme/shop'), ('github', 2, 'acme/tokio'), ('github', 3, 'acme/docs'), ('jira', 4, 'OPS'));
 INSERT INTO repositories (org, source, repo_id, name, is_archived) VALUES ('acme', 'github', 9, 'acme/retired', true);
-INSERT INTO tags (org, source, repo_id, name, pushed_at) VALUES ('acme', 'github', 9, 'v9.0.0', '2026-03-10');
+INSERT INTO tags (org, source, repo_id, name, pushed_at) VALUES ('acme', 'github', 9, 'old-9.0.0', '2026-03-10');
 INSERT INTO workflow_runs (org, source, repo_id, run_id, workflow, branch, conclusion, updated_at)
 VALUES ('acme', 'github', 9, 99, 'Deploy', 'main', 'success', '2026-03-10');
 INSERT INTO deployment_statuses (org, source, repo_id, state, id, environment, is_marked_production, deployment_id, sha, at, deployment_created_at)
