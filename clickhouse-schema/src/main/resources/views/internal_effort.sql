@@ -10,7 +10,7 @@ WITH
     tickets AS (
         SELECT issue_key, created_at, is_subtask, parent_key,
             ifNull(toString(type), if(is_bug, 'Bug', 'No type')) AS kind,
-            multiIf(is_subtask, '', lower(kind) = 'epic', issue_key, ifNull(parent_key, '')) AS epic_key,
+            multiIf(is_subtask, '', is_epic, issue_key, ifNull(parent_key, '')) AS epic_key,
             if(epic_key = parent_key, parent_title, NULL) AS epic_name
         FROM ${database}.fact_issues FINAL
         WHERE org = {org:String}),

@@ -1,18 +1,18 @@
 -- title: Issues
 -- unit: number
 -- total: sum
--- about: Issues of GitHub, GitLab, Gitea and Jira that were created or resolved.
+-- about: Issues of GitHub, GitLab, Gitea and Jira that were created or resolved. Epics, sub-tasks, duplicates and dropped work do not count.
 SELECT
     if({series:String} = 'resolved', resolved_at, created_at) AS at,
     issue_key AS object,
     title,
     toNullable(toFloat64(1)) AS value,
-    true AS counted,
-    '' AS why_not,
+    NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR i.why_not IS NULL) AS counted,
+    if(counted, '', ifNull(i.why_not, '')) AS why_not,
     concat('issue:', issue_key) AS link,
     url,
     concat('issue:', toString(id)) AS entity_id
-FROM v_issues
+FROM v_issues AS i
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

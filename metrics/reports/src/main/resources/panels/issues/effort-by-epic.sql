@@ -23,7 +23,7 @@ LEFT ANY JOIN
 (
     SELECT issue_key, toNullable(title) AS own_title FROM v_issues
     WHERE org = {org:String}
-        AND (lower(type) = 'epic' OR issue_key IN (SELECT parent_key FROM v_issues WHERE org = {org:String}))
+        AND (is_epic OR issue_key IN (SELECT parent_key FROM v_issues WHERE org = {org:String}))
 ) AS parents ON epic = issue_key
 ORDER BY changes DESC, epic
 LIMIT 100

@@ -1,7 +1,7 @@
 -- title: Issues at a glance
 -- order: 500
 -- chart: value
--- about: The lead time runs from creation to the last resolution. It leaves out sub-tasks, duplicates and issues closed as not planned. The cycle time is the time in progress, which only Jira reports. Each number is compared with the previous period. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project. A difference between two periods may be chance. A faded bar is a period that has not ended.
+-- about: The lead time runs from creation to the last resolution. All numbers leave out epics, sub-tasks, duplicates and dropped work. The cycle time is the time in progress, which only Jira reports. Each number is compared with the previous period. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project. A difference between two periods may be chance. A faded bar is a period that has not ended.
 SELECT
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
@@ -16,6 +16,10 @@ SELECT
 FROM v_issues
 ARRAY JOIN [resolved_at, created_at] AS at, [true, false] AS is_resolution
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
+    AND NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR why_not IS NULL)
+    -- Earlier rows say that the previous period is covered. An old issue's dates do not show that, but a seen move does.
+    AND (at >= {before:DateTime64(3, 'UTC')} OR source IN (
+        SELECT source FROM v_issue_transitions AS moves WHERE org = {org:String} AND moves.at < {before:DateTime64(3, 'UTC')}))
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

@@ -1,7 +1,7 @@
 -- title: Open bugs
 -- order: 550
 -- chart: table
--- about: Today's state by priority, whatever the time range. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog.
+-- about: Today's state by priority, whatever the time range. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog. Sub-tasks, epics and archived repositories are left out.
 -- explains: open-bugs
 SELECT
     ifNull(priority, 'none') AS bug_priority,
@@ -20,4 +20,8 @@ WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND why_not IS NULL
         FROM v_accounts AS a INNER JOIN v_team_memberships AS t ON a.org = t.org AND a.person = t.person
         WHERE a.org = {org:String} AND has([t.team, 'no team'], {team:String}))))
 GROUP BY bug_priority
-ORDER BY open DESC, bug_priority
+-- Events do not have the order of priorities. Other names, such as P1 and P2, sort by the alphabet.
+ORDER BY
+    bug_priority = 'none',
+    nullIf(indexOf(['blocker', 'highest', 'critical', 'urgent', 'high', 'major', 'medium', 'normal', 'minor', 'low', 'lowest', 'trivial'], lower(bug_priority)), 0),
+    bug_priority

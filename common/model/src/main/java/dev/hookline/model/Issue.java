@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param parentKey its epic, or the issue that it is a part of, such as SHOP-3 or acme/shop#3; may
  *     be empty
  * @param parentTitle Jira: title of that parent; may be empty
+ * @param hierarchyLevel above 0 if it only holds other issues; null for a sub-task, or if the
+ *     provider does not say
  */
 public record Issue(
     Origin origin,
@@ -53,7 +55,8 @@ public record Issue(
     String resolution,
     List<String> components,
     String parentKey,
-    String parentTitle)
+    String parentTitle,
+    @Nullable Long hierarchyLevel)
     implements RepositoryObject {
 
   public Issue {

@@ -92,7 +92,8 @@ abstract class FactStoreFixture {
         "",
         List.of(),
         "",
-        "");
+        "",
+        null);
   }
 
   DeploymentStatus deployment(String environment) {

@@ -174,7 +174,8 @@ final class RandomChanges {
         "",
         List.of(pick(SERVICES)),
         "",
-        "");
+        "",
+        null);
   }
 
   /** Most transitions agree on the category of a status. */

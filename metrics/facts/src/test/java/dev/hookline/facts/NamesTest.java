@@ -141,7 +141,8 @@ class NamesTest {
         resolution,
         List.of(component),
         "",
-        "");
+        "",
+        null);
   }
 
   private static DeploymentReport deployed(String service, String repository, int second) {

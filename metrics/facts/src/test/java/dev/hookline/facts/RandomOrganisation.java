@@ -212,7 +212,8 @@ final class RandomOrganisation {
             "",
             List.of(pick(SERVICES)),
             "",
-            "");
+            "",
+            null);
     return random.nextBoolean()
         ? Map.of("issue" + id, issue)
         : Map.of("closed" + id, IssueTransition.closed(issue, at.plusSeconds(36_000)));

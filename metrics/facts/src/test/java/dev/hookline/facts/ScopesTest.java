@@ -191,7 +191,8 @@ class ScopesTest {
         "",
         List.of(),
         "",
-        "");
+        "",
+        null);
   }
 
   private static Origin from(String source) {

@@ -21,6 +21,7 @@ final class GitHubIssues {
           """
     issue: id number title body state state_reason html_url created_at updated_at closed_at
     issue: type.name assignee.id milestone.due_on pull_request.url parent_issue_url
+    issue: sub_issues_summary.total
     """);
 
   private static final Pattern API_URL = Pattern.compile("/repos/([^/]+/[^/]+)/issues/(\\d+)$");
@@ -50,6 +51,7 @@ final class GitHubIssues {
     String action = event.action();
     boolean closed = fields.string("state").equals("closed");
     boolean deleted = action.equals("deleted") || action.equals("transferred");
+    boolean hasSubIssues = fields.number("sub_issues_summary.total").orElse(0) > 0;
     int rank = deleted ? StateRank.FINAL : StateRank.of(action.equals("opened"), closed);
     Issue issue =
         new Issue(
@@ -75,7 +77,8 @@ final class GitHubIssues {
             /* resolution= */ "",
             /* components= */ List.of(),
             /* parentKey= */ keyOf(fields.text("parent_issue_url")),
-            /* parentTitle= */ "");
+            /* parentTitle= */ "",
+            /* hierarchyLevel= */ hasSubIssues ? 1L : null);
     return switch (action) {
       case "closed" ->
           List.of(

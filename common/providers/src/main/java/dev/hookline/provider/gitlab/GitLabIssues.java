@@ -75,7 +75,8 @@ final class GitLabIssues {
             /* resolution= */ "",
             /* components= */ List.of(),
             /* parentKey= */ "",
-            /* parentTitle= */ "");
+            /* parentTitle= */ "",
+            /* hierarchyLevel= */ null);
     return switch (event.action()) {
       case "closed" ->
           List.of(issue, IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt)));

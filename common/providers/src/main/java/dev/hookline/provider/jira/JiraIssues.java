@@ -24,7 +24,8 @@ final class JiraIssues {
     changelog: id
     issue: id key self
     issue.fields: summary description created updated duedate resolutiondate labels
-    issue.fields: issuetype.name issuetype.subtask priority.name resolution.name
+    issue.fields: issuetype.name issuetype.subtask issuetype.hierarchyLevel
+    issue.fields: priority.name resolution.name
     issue.fields: status.id status.name status.statusCategory.key parent.key parent.fields.summary
     issue.fields: assignee assignee.accountId assignee.key assignee.name
     """);
@@ -92,7 +93,8 @@ final class JiraIssues {
                   .map(component -> component.string("name"))
                   .toList(),
               fields.string("parent.key"),
-              /* parentTitle= */ fields.text("parent.fields.summary")));
+              /* parentTitle= */ fields.text("parent.fields.summary"),
+              fields.numberOrNull("issuetype.hierarchyLevel")));
     }
     objects.addAll(transitions(event, origin, id, updatedAt.get()));
     return objects;

@@ -30,6 +30,8 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
           .thenComparing(IssueTransition::field)
           .thenComparingLong(IssueTransition::issueId);
 
+  private record Stay(String valueId, Instant since) {}
+
   /**
    * Computes the rows of one repository or project. Deleted issues have none.
    *
@@ -87,14 +89,18 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
       String key,
       List<IssueTransition> transitions,
       Map<String, String> categoryByStatus) {
-    Map<String, Instant> lastChangeOfField = new HashMap<>();
+    Map<String, Stay> stayByField = firstStays(issue, transitions);
     List<IssueTransitionFact> rows = new ArrayList<>();
     for (IssueTransition transition : transitions) {
       boolean isStatus = transition.field().equals("status");
       if (!isStatus && !transition.field().equals("resolution")) {
         continue;
       }
-      Instant since = lastChangeOfField.put(transition.field(), transition.at());
+      Stay stay = stayByField.put(transition.field(), new Stay(transition.toId(), transition.at()));
+      Long staySeconds =
+          stay != null && stay.valueId().equals(transition.fromId())
+              ? seconds(stay.since(), transition.at())
+              : null;
       rows.add(
           new IssueTransitionFact(
               issue.origin().org(),
@@ -109,9 +115,24 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
               orNull(transition.toName()),
               isStatus ? categoryByStatus.get(transition.fromId()) : null,
               isStatus ? orNull(transition.toCategory()) : null,
-              seconds(since == null ? issue.createdAt() : since, transition.at())));
+              staySeconds == null ? 0 : staySeconds,
+              staySeconds));
     }
     return rows;
+  }
+
+  /**
+   * Returns the known values at an issue's creation, by field. On a git host, it starts as open.
+   */
+  private static Map<String, Stay> firstStays(Issue issue, List<IssueTransition> transitions) {
+    Map<String, Stay> stays = new HashMap<>(Map.of("status", new Stay("open", issue.createdAt())));
+    for (IssueTransition transition : transitions) {
+      if (transition.field().equals(IssueTransition.INITIAL_STATUS)) {
+        stays.put("status", new Stay(transition.toId(), issue.createdAt()));
+        stays.put("resolution", new Stay("", issue.createdAt()));
+      }
+    }
+    return stays;
   }
 
   /** Returns the issue's parent, or else its last epic link; empty if it has neither. */
@@ -150,6 +171,7 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         orNull(issue.type()),
         isBug(issue, catalog),
         issue.isSubtask(),
+        resolution.isEpic(),
         orNull(parentKey),
         orNull(issue.parentTitle()),
         orNull(issue.priority()),

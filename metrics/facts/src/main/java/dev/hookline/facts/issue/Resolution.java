@@ -77,7 +77,18 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
         return "closed as not planned";
       }
     }
+    if (isEpic()) {
+      return "holds other issues";
+    }
     return issue.isSubtask() ? "sub-task" : null;
+  }
+
+  /** Types get renamed, so the name decides only without a level, as in Jira Data Center. */
+  boolean isEpic() {
+    Long level = issue.hierarchyLevel();
+    return level == null
+        ? Stream.of("Epic", "Initiative").anyMatch(issue.type()::equalsIgnoreCase)
+        : level > 0;
   }
 
   /** Old Jira servers name no categories, but they take the resolution back. */

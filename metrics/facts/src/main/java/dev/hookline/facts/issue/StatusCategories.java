@@ -44,7 +44,7 @@ public record StatusCategories(Map<String, String> byStatus) {
 
   /**
    * Adds up an issue's stays in progress until its resolution. Returns null if it is open, has no
-   * such stay, or if the start or the end of a stay was not seen.
+   * such stay, or if a move was not seen. Moves within the categories new and done may be missing.
    */
   @Nullable Long secondsInProgress(
       List<IssueTransition> oldestFirst, @Nullable Instant resolvedAt) {
@@ -57,16 +57,26 @@ public record StatusCategories(Map<String, String> byStatus) {
     for (IssueTransition move :
         oldestFirst.stream().filter(StatusCategories::setsStatus).toList()) {
       long at = Math.min(move.at().getEpochSecond(), resolvedAt.getEpochSecond());
-      if (isInProgress(status) || isInProgress(move.fromId())) {
-        if (!status.equals(move.fromId())) {
-          return null;
-        }
+      boolean stayedInBacklog = (status.isEmpty() || isNew(status)) && isNew(move.fromId());
+      boolean stayedDone = isDone(status) && isDone(move.fromId());
+      if (!status.equals(move.fromId()) && !stayedInBacklog && !stayedDone) {
+        return null;
+      }
+      if (isInProgress(status)) {
         seconds += at - since;
       }
       status = move.toId();
       since = at;
     }
-    return seconds == 0 || isInProgress(status) ? null : seconds;
+    return seconds == 0 || isNew(status) || isInProgress(status) ? null : seconds;
+  }
+
+  private boolean isNew(String status) {
+    return "new".equals(byStatus.get(status));
+  }
+
+  private boolean isDone(String status) {
+    return Resolution.DONE.equals(byStatus.get(status));
   }
 
   private boolean isInProgress(String status) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param type such as Bug; null if it has none
  * @param isBug whether its type or a label is in the catalog's issues.bugs
  * @param isSubtask whether it is a sub-task of another issue
+ * @param isEpic whether it only holds other issues
  * @param parentKey its epic, or the issue that it is a part of; null if none is known
  * @param parentTitle Jira: title of that parent; null if the issue's events do not have it
  * @param priority such as High; null if it has none
@@ -42,6 +43,7 @@ public record IssueFact(
     @Nullable String type,
     boolean isBug,
     boolean isSubtask,
+    boolean isEpic,
     @Nullable String parentKey,
     @Nullable String parentTitle,
     @Nullable String priority,

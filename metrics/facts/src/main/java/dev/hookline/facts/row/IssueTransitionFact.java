@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param fromCategory category of the status before: new, indeterminate (in progress) or done; null
  *     if unknown
  * @param toCategory category of the status after
- * @param fromSeconds how long it had the value before
+ * @param fromSeconds staySeconds, but 0 if the start was not seen
+ * @param staySeconds how long it had the value before; null if the start was not seen
  */
 public record IssueTransitionFact(
     String org,
@@ -33,5 +34,6 @@ public record IssueTransitionFact(
     @Nullable String toName,
     @Nullable String fromCategory,
     @Nullable String toCategory,
-    long fromSeconds)
+    long fromSeconds,
+    @Nullable Long staySeconds)
     implements Fact {}

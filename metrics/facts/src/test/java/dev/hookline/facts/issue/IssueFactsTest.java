@@ -43,9 +43,9 @@ class IssueFactsTest {
         .extracting(IssueFact::issueKey, IssueFact::leadSeconds, IssueFact::reopenCount)
         .containsExactly(tuple("SHOP-1", 70L, 1L));
     assertThat(facts.transitions())
-        .extracting(IssueTransitionFact::fromCategory, IssueTransitionFact::fromSeconds)
+        .extracting(IssueTransitionFact::fromCategory, IssueTransitionFact::staySeconds)
         .containsExactly(
-            tuple(null, 10L),
+            tuple(null, null),
             tuple("indeterminate", 10L),
             tuple("done", 30L),
             tuple("indeterminate", 20L),
@@ -85,8 +85,23 @@ class IssueFactsTest {
             IssueFact::issueKey, IssueFact::resolvedAt, IssueFact::leadSeconds, IssueFact::whyNot)
         .containsExactly(tuple("acme/shop#1", at(9), null, "closed as not planned"));
     assertThat(facts.transitions())
-        .extracting(IssueTransitionFact::fromCategory)
-        .containsExactly("new");
+        .extracting(IssueTransitionFact::fromCategory, IssueTransitionFact::staySeconds)
+        .containsExactly(tuple("new", 9L));
+  }
+
+  @Test
+  void aStayThatBeganWithAMissedMoveHasNoLength() {
+    List<IssueTransition> seen =
+        List.of(
+            change(0, IssueTransition.INITIAL_STATUS, "", "1", "new"),
+            change(10, "status", "1", "2", "indeterminate"),
+            change(50, "status", "3", "4", "done"));
+
+    assertThat(
+            IssueFacts.compute(CATALOG, "SHOP", List.of(issue("SHOP-1", "done", "")), seen)
+                .transitions())
+        .extracting(IssueTransitionFact::staySeconds, IssueTransitionFact::fromSeconds)
+        .containsExactly(tuple(10L, 10L), tuple(null, 0L));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -176,18 +191,25 @@ class IssueFactsTest {
             "",
             List.of(),
             "",
-            "");
+            "",
+            null);
 
     assertThat(IssueFacts.compute(CATALOG, "SHOP", List.of(issue), List.of()).issues())
         .extracting(IssueFact::isBug)
         .containsExactly(isBug);
   }
 
-  /** Each move is "second from to". The statuses 2 and 3 are in progress, and 4 is done. */
+  /**
+   * Each move is "second from to", and from 0 is the creation. The statuses 2 and 3 are in
+   * progress, and 4 is done.
+   */
   @ParameterizedTest
   @CsvSource({
     "10 1 2; 20 2 1; 50 1 2; 55 2 3; 70 3 4, 30",
-    "10 1 2; 20 2 4; 50 4 2; 55 2 4, 15",
+    "0 0 1; 10 1 2; 20 2 4; 50 4 2; 55 2 4, 15",
+    "10 2 3; 20 3 4,",
+    "50 4 2; 55 2 4,",
+    "0 0 1; 10 2 3; 20 3 4,",
     "10 1 4,",
     "10 1 2; 20 2 1,",
     "20 2 1; 50 1 2; 55 2 4,",
@@ -202,8 +224,8 @@ class IssueFactsTest {
                 move ->
                     change(
                         Long.parseLong(move[0]),
-                        "status",
-                        move[1],
+                        move[1].equals("0") ? IssueTransition.INITIAL_STATUS : "status",
+                        move[1].equals("0") ? "" : move[1],
                         move[2],
                         categories.get(Integer.parseInt(move[2]))))
             .toList();
@@ -248,7 +270,8 @@ class IssueFactsTest {
         resolution,
         List.of(),
         "",
-        "");
+        "",
+        null);
   }
 
   private static IssueTransition change(

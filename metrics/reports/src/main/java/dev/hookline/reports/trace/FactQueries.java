@@ -127,7 +127,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   List<ResultRow> statusChangesOf(ResultRow issue) {
     String query =
         """
-        SELECT at, from_name, to_name, from_category, to_category FROM fact_issue_transitions FINAL
+        SELECT at, from_name, to_name, to_category, stay_seconds FROM fact_issue_transitions FINAL
         WHERE org = {org:String} AND scope = {scope:String} AND id = {id:UInt64} AND field = 'status'
         ORDER BY at LIMIT {max_drawn:UInt32}
         """;

@@ -45,8 +45,11 @@ final class IssueTimeline {
     String status = null;
     boolean hasGap = false;
     for (ResultRow change : statusChanges) {
-      hasGap |= !follows(status, change.text("from_name"), change.text("from_category"));
-      addStatus(change.text("from_name"), since, change.time("at"));
+      if (change.has("stay_seconds")) {
+        addStatus(change.text("from_name"), since, change.time("at"));
+      } else {
+        hasGap = true;
+      }
       since = change.time("at");
       status = change.text("to_name");
       timeline.addStep(since, "Status: " + status);

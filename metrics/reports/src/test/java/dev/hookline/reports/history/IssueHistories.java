@@ -21,6 +21,7 @@ final class IssueHistories {
 
   static void addTo(Histories histories) {
     addIssues(histories);
+    addCountedIssues(histories);
     addEffort(histories);
     addIncidents(histories);
     addRuns(histories);
@@ -89,6 +90,66 @@ final class IssueHistories {
           h.expectExplanation("time-in-status", "value, why_not = ''", "10800 1", "18000 1");
           h.expectExplanation("issue-cycle-time", "value, why_not = ''", "10800 1");
         });
+  }
+
+  private static void addCountedIssues(Histories histories) {
+    histories.add(
+        "what holds other issues, sub-tasks and dropped work do not count",
+        h -> {
+          JiraProject jira = h.company.jiraProject("SHOP");
+          jira.issue(h.ada, at("2 09:00"), "Story", "High")
+              .transition(h.ada, at("2 10:00"), JiraStatus.DONE);
+          for (String type : List.of("Epic", "Sub-task")) {
+            jira.issue(h.ada, at("2 09:00"), type, "High")
+                .transition(h.ada, at("9 09:00"), JiraStatus.DONE);
+          }
+          finishOldIssue(h, 1, "'issuetype':{'name':'Theme','hierarchyLevel':2}");
+          finishOldIssue(h, 2, "'resolution':{'name':'Duplicate'}");
+          SimulatedIssue parent = h.shop.issue(h.ada, at("2 09:00"), "Feature");
+          parent.close(h.bob, at("9 09:00"));
+          String url = "\"html_url\":\"" + parent.url() + "\"";
+          h.replace(url, url + ",\"sub_issues_summary\":{\"total\":2}");
+          h.expectPanel("issue-summary", "max(created.4), max(resolved.4)", "1 1");
+          h.expectExplanation("issues", "countIf(counted), countIf(why_not <> '')", "1 3");
+          h.expectPanel("time-in-status", "status, median_seconds", "To Do 3600");
+          h.expectExplanation("time-in-status", "countIf(counted)", "1");
+        });
+    histories.add(
+        "a ticket from before the connection has no first stay, and covers no earlier period",
+        h -> {
+          finishOldIssue(h, 1, "'issuetype':{'name':'Story'}");
+          h.expectPanel("issue-summary", "max(age), max(resolved.4)", "0 1");
+          h.expectPanel("time-in-status", "count()", "0");
+          h.expectExplanation("time-in-status", "value, why_not", "- start not seen");
+        });
+    histories.add(
+        "open bugs sort by urgency",
+        h -> {
+          JiraProject jira = h.company.jiraProject("SHOP");
+          for (String priority :
+              List.of("P2", "Low", "Medium", "Medium", "P1", "Highest", "High")) {
+            jira.issue(h.ada, at("2 09:00"), "Bug", priority);
+          }
+          h.shop.issue(h.ada, at("2 09:00"), "Bug");
+          h.expectPanel(
+              "open-bugs",
+              "groupArray(bug_priority)",
+              "['Highest','High','Medium','Low','P1','P2','none']");
+        });
+  }
+
+  private static void finishOldIssue(GoldenHistory h, int number, String fields) {
+    h.receive(
+        "jira",
+        "jira:issue_updated",
+        "2 09:00",
+        """
+        {'issue':{'id':'%d','key':'OLD-%1$d','fields':{'project':{'id':'5','key':'OLD'},%s,
+          'status':{'id':'3','name':'Done','statusCategory':{'key':'done'}},
+          'created':'2025-03-02T09:00:00.000+0000','updated':'2026-03-02T09:00:00.000+0000'}},
+         'changelog':{'id':'%1$d','items':[{'field':'status','from':'2','fromString':'In Review','to':'3','toString':'Done'}]}}
+        """
+            .formatted(number, fields));
   }
 
   private static void addEffort(Histories histories) {
