@@ -14,7 +14,7 @@ SELECT
     url,
     concat('issue:', toString(id)) AS entity_id
 FROM v_issues
-WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND why_not IS NULL
+WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND v_issues.why_not IS NULL
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
