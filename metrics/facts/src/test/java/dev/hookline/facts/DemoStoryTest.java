@@ -59,7 +59,11 @@ class DemoStoryTest {
   @Test
   void onlyPaymentsGotSlowInTheDefaultTimeRange() {
     List<String> services =
-        rows.rollouts().stream().map(DeploymentFact::service).distinct().toList();
+        rows.rollouts().stream()
+            .map(DeploymentFact::service)
+            .filter(service -> !service.endsWith("old-shop"))
+            .distinct()
+            .toList();
     assertThat(services).hasSize(12);
     for (Instant now : hours()) {
       Instant from =

@@ -68,6 +68,7 @@ class ImportedNumbersIT {
         .span(SPAN)
         .size(Math.max(12, REPOSITORIES * 5 / 2), REPOSITORIES)
         .events(WEBHOOKS, 1)
+        .withNoise()
         .play(
             webhook -> {
               api.apply(webhook);

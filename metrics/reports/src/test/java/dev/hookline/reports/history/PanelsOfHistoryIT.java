@@ -63,6 +63,7 @@ class PanelsOfHistoryIT {
         new OrganisationHistory(1, Instant.parse("2026-02-26T12:00:00Z"))
             .span(Duration.ofDays(60))
             .events(2_500, 1)
+            .withNoise()
             .webhooks()
             .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
             .map(Bodies::event)

@@ -54,11 +54,14 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
       LIMIT 1
       """;
 
-  /** The ids of the company's repositories and Jira projects are close to the monorepo's id. */
+  /**
+   * The ids of the company's repositories and Jira projects are in one range with the monorepo's
+   * id.
+   */
   private static final String STORED_IDS =
       """
       SELECT event_id FROM v_events
-      WHERE org = {org:String} AND repo_id BETWEEN {id:Int64} - 1000 AND {id:Int64} + 1000
+      WHERE org = {org:String} AND repo_id BETWEEN {id:Int64} - 1000 AND {id:Int64} + 100000000
       """;
 
   private static final int FORM_EVERY = 10;

@@ -26,10 +26,10 @@ final class AcmeCompany {
 
   final Scheduler scheduler;
   final Practices practices;
+  final SimulatedOrganisation organisation;
+  final User dependabot;
 
-  private final SimulatedOrganisation organisation;
   private final Instant start;
-  private final User dependabot;
   private final List<User> agents;
   private final Map<String, AcmeService> services = new LinkedHashMap<>();
   private final Map<String, List<User>> teams = new HashMap<>();

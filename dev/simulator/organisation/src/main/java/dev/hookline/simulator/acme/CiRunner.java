@@ -7,6 +7,7 @@ import dev.hookline.simulator.organisation.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Runs the CI workflow of a service. Some runs fail, and then pass on the second attempt. */
@@ -20,6 +21,9 @@ final class CiRunner {
   private final String workflow;
   private final Duration buildTime;
 
+  /** Is called with the time and the branch of each build of a pull request. */
+  BiConsumer<Instant, String> onPullRequest = (at, branch) -> {};
+
   CiRunner(AcmeCompany company, ServiceProfile profile, SimulatedRepository repository) {
     this.scheduler = company.scheduler;
     this.practices = company.practices;
@@ -32,6 +36,9 @@ final class CiRunner {
   void build(User actor, Instant at, String branch) {
     String event = branch.equals(SimulatedRepository.MAIN) ? "push" : "pull_request";
     attempt(repository.workflowRun(actor, at, workflow, event, branch), at, FLAKY_SHARE);
+    if (event.equals("pull_request")) {
+      onPullRequest.accept(at, branch);
+    }
   }
 
   private void attempt(SimulatedWorkflowRun run, Instant at, double failureProbability) {

@@ -84,6 +84,8 @@ final class DemoScript {
     scheduleSlowReviews();
     scheduleExampleTicket();
     scheduleFreeze(freezeBeforeLastWeek);
+    Instant cleanup = start.plus(Duration.ofDays(7L * AcmeHistory.WEEKS - 3));
+    new Noise(company.service("web")).schedule(start, cleanup);
   }
 
   private void addService(ServiceProfile profile) {

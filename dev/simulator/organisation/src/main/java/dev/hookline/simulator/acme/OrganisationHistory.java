@@ -48,6 +48,7 @@ public final class OrganisationHistory {
   private int repositories = 3;
   private int jobsPerBuild = 1;
   private long events = 600;
+  private boolean hasNoise;
 
   /** Creates a history that ends at {@code end}. Another seed or end changes all ids. */
   public OrganisationHistory(long seed, Instant end) {
@@ -76,6 +77,12 @@ public final class OrganisationHistory {
   public OrganisationHistory events(long newEvents, int newJobsPerBuild) {
     events = newEvents;
     jobsPerBuild = newJobsPerBuild;
+    return this;
+  }
+
+  /** Adds small workflows, epics and an archived repository. Needs a span of a week or more. */
+  public OrganisationHistory withNoise() {
+    hasNoise = true;
     return this;
   }
 
@@ -124,6 +131,9 @@ public final class OrganisationHistory {
       scheduleOutages(service, (int) Math.ceil(tasksPerService / TASKS_PER_OUTAGE), work);
     }
     company.scheduleWork();
+    if (hasNoise) {
+      new Noise(company.service(AREAS.get(0))).schedule(start, end.minus(Duration.ofDays(2)));
+    }
   }
 
   /** Spreads outages evenly over the working time of the history. */

@@ -61,11 +61,8 @@ record Topic(String type, String summary, List<String> changes, String part) {
       Task | Fix the flaky tests of the * | Use a fixed clock in the tests of the *
       """;
 
-  /**
-   * The epics, each with words of its tickets' summaries. They are in a project that sends no
-   * webhooks, so they take no ids and no random numbers.
-   */
-  private static final List<String> EPICS =
+  /** The epics, each with words of its tickets' summaries. {@link Noise} creates them. */
+  static final List<String> EPICS =
       List.of(
           "Sell in more countries | Dutch | Switzerland | each country | currency",
           "Marketplace and business customers | marketplace | business | loyalty",

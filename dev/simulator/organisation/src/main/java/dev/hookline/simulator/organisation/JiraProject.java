@@ -43,10 +43,14 @@ public final class JiraProject {
       @Nullable Parent parent,
       String... labels) {
     String issueKey = key + "-" + ++lastNumber;
+    Json issueType = Json.of("name", type, "subtask", type.equals("Sub-task"));
+    if (type.equals("Epic")) {
+      issueType.put("hierarchyLevel", 1);
+    }
     Json fields =
         Json.of("summary", summary, "labels", List.of(labels))
             .put("project", Json.of("id", Long.toString(id), "key", key, "name", key))
-            .put("issuetype", Json.of("name", type, "subtask", type.equals("Sub-task")))
+            .put("issuetype", issueType)
             .put("priority", Json.of("name", priority))
             .put("created", JiraIssue.time(at))
             .put("creator", reporter.jiraJson(), "reporter", reporter.jiraJson());

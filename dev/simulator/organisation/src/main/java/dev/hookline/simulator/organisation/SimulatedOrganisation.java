@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A company with an organisation at GitHub and a Jira. All ids come from one counter, so the same
+ * A company with an organisation at GitHub and a Jira. All ids come from counters, so the same
  * calls give the same bytes. Not thread-safe.
  */
 public final class SimulatedOrganisation {
@@ -31,6 +31,7 @@ public final class SimulatedOrganisation {
 
   private final Consumer<Webhook> webhooks;
   private long lastId;
+  private long lastSpareId;
 
   /**
    * Creates an organisation without people and repositories.
@@ -43,6 +44,7 @@ public final class SimulatedOrganisation {
     this.name = name;
     this.webhooks = webhooks;
     this.lastId = FIRST_ID + id * IDS_PER_ORGANISATION;
+    this.lastSpareId = lastId + IDS_PER_ORGANISATION / 2;
     this.json = Json.of("login", name, "id", nextId());
     this.owner = user(name + "-owner");
     this.actions = bot("github-actions[bot]");
@@ -83,6 +85,15 @@ public final class SimulatedOrganisation {
   /** Leaves ids unused, so that later objects differ from those of another run. */
   public void skipIds(long count) {
     lastId += count;
+  }
+
+  /** Runs an action with ids of a second range, so that all other objects keep their ids. */
+  public void withSpareIds(Runnable action) {
+    long lastRegularId = lastId;
+    lastId = lastSpareId;
+    action.run();
+    lastSpareId = lastId;
+    lastId = lastRegularId;
   }
 
   long nextId() {

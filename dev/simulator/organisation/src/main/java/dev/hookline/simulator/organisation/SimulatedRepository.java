@@ -23,6 +23,7 @@ public final class SimulatedRepository {
   private String name;
   private Instant pushedAt = CREATED;
   private long lastNumber;
+  private @Nullable Instant archivedAt;
 
   SimulatedRepository(SimulatedOrganisation organisation, String name, String defaultBranch) {
     this.organisation = organisation;
@@ -173,6 +174,11 @@ public final class SimulatedRepository {
     send("repository", at, who, Json.of("action", "renamed", "changes", changes));
   }
 
+  public void archive(User who, Instant at) {
+    archivedAt = at;
+    send("repository", at, who, Json.of("action", "archived"));
+  }
+
   String head(String branch) {
     return branch(branch).head;
   }
@@ -196,6 +202,9 @@ public final class SimulatedRepository {
         json()
             .put("created_at", usesEpochSeconds ? CREATED.getEpochSecond() : CREATED)
             .put("pushed_at", usesEpochSeconds ? pushedAt.getEpochSecond() : pushedAt);
+    if (archivedAt != null) {
+      repository.put("archived", true, "updated_at", archivedAt);
+    }
     body.put("repository", repository, "organization", organisation.json)
         .put("sender", sender.json());
     organisation.send("github", eventType, at, body);

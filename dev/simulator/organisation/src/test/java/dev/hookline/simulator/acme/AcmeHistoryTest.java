@@ -21,16 +21,43 @@ class AcmeHistoryTest {
   private static final String DIGEST_OF_RELEASE =
       "df2e466ff7467bd07b3554f811bc714b0107e56fdce5faaac8611f67648c677d";
 
+  /** A text of each kind of noise. The first release had no noise. */
+  private static final List<String> NOISE =
+      List.of("pull_request_target", "\"schedule\"", "\"dynamic\"", "hierarchyLevel", "old-shop");
+
   /** Otherwise the demo would mix two different companies in a home of that release. */
   @Test
   void continuesAHistoryOfTheFirstRelease() throws NoSuchAlgorithmException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
     AcmeHistory history = new AcmeHistory(LocalDate.of(2026, 6, 15).toEpochDay());
     for (Webhook webhook : history.until(Instant.parse("2026-08-01T00:00:00Z"))) {
-      digest.update((webhook.deliveryId() + webhook.eventType() + webhook.at()).getBytes(UTF_8));
+      if (!isNoise(webhook)) {
+        digest.update((webhook.deliveryId() + webhook.eventType() + webhook.at()).getBytes(UTF_8));
+      }
     }
 
     assertThat(HexFormat.of().formatHex(digest.digest())).isEqualTo(DIGEST_OF_RELEASE);
+  }
+
+  @Test
+  void hasEachKindOfNoiseInFewWebhooks() {
+    List<Webhook> all =
+        new AcmeHistory(LocalDate.of(2026, 6, 15)).until(Instant.parse("2026-06-15T00:00:00Z"));
+    List<String> noise =
+        all.stream()
+            .filter(AcmeHistoryTest::isNoise)
+            .map(webhook -> new String(webhook.body(), UTF_8))
+            .toList();
+
+    assertThat(all).map(Webhook::deliveryId).doesNotHaveDuplicates();
+    assertThat(noise.size()).isLessThan(all.size() / 11);
+    assertThat(String.join("", noise))
+        .contains(NOISE)
+        .contains("\"failure\"", "\"Done\"", "\"archived\":true");
+  }
+
+  private static boolean isNoise(Webhook webhook) {
+    return NOISE.stream().anyMatch(new String(webhook.body(), UTF_8)::contains);
   }
 
   /** The demo and its test run on any day. ISO week 53 of 2026 ends on 3 January 2027. */
