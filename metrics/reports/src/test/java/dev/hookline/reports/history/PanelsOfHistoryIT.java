@@ -243,6 +243,22 @@ class PanelsOfHistoryIT {
     assertTotal(metric, count, with(ALL, "series", series));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          v_issues  | issue_key LIKE 'PLAN-%'     | lead_seconds IS NOT NULL
+          v_issues  | url LIKE '%/old-shop/%'     | why_not IS NULL
+          v_changes | repo_name = 'acme/old-shop' | why_not = 'not deployed yet'
+          """)
+  void theNoiseIsStoredButDoesNotCount(String view, String isNoise, String counts) {
+    String sql = "SELECT count() > 0, countIf(%s) FROM %s WHERE %s";
+    assertThat(database.read(sql.formatted(counts, view, isNoise), Map.of()))
+        .containsExactly(List.of("1", "0"));
+  }
+
   /** A direct commit has a page, but is no entity. */
   @Test
   void everyCandidateIsAnObjectOfAnEvent() {
