@@ -14,4 +14,4 @@ SELECT
     title,
     url
 FROM v_review_queue(at = now())
-WHERE org = {org:String} AND first_review_at IS NULL AND days >= 2 AND is_working_day
+WHERE org = {org:String} AND ready_at IS NOT NULL AND first_review_at IS NULL AND days >= 2 AND is_working_day

@@ -3,15 +3,18 @@
 -- total: mean
 -- value: without review
 -- about: Share of the merged pull requests that no other human reviewed or commented on.
+WITH ifNull(r.why_not, '') IN ('promotion', 'backport') AS only_moves_changes
 SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,
     title,
-    toNullable(toFloat64(first_review_at IS NULL AND reviews = 0)) AS value,
-    merged_at IS NOT NULL AND author_kind <> 'bot' AS counted,
+    if(ready_at IS NULL, NULL, toFloat64(first_review_at IS NULL AND reviews = 0)) AS value,
+    merged_at IS NOT NULL AND ready_at IS NOT NULL AND author_kind <> 'bot' AND NOT only_moves_changes AS counted,
     multiIf(
         counted, '',
         author_kind = 'bot', 'bot',
+        only_moves_changes, assumeNotNull(r.why_not),
+        ready_at IS NULL AND (state = 'merged' OR NOT draft), 'opening not seen',
         state = 'closed', 'closed without a merge',
         draft, 'draft',
         'not merged yet') AS why_not,

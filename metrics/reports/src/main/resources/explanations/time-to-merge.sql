@@ -3,16 +3,19 @@
 -- total: median
 -- value: working time
 -- about: From the moment a pull request is ready for review to its merge. Working time counts only the catalog's working_hours; by default, all but weekends.
+WITH ifNull(r.why_not, '') IN ('promotion', 'backport') AS only_moves_changes
 SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,
     title,
     toFloat64(pickup_working_seconds + review_working_seconds) AS value,
     pickup_seconds + review_seconds AS calendar_seconds,
-    merged_at IS NOT NULL AND author_kind <> 'bot' AS counted,
+    merged_at IS NOT NULL AND ready_at IS NOT NULL AND author_kind <> 'bot' AND NOT only_moves_changes AS counted,
     multiIf(
         counted, '',
         author_kind = 'bot', 'bot',
+        only_moves_changes, assumeNotNull(r.why_not),
+        ready_at IS NULL AND (state = 'merged' OR NOT draft), 'opening not seen',
         state = 'closed', 'closed without a merge',
         draft, 'draft',
         'not merged yet') AS why_not,

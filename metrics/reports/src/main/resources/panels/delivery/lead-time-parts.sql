@@ -2,7 +2,7 @@
 -- order: 130
 -- chart: stacked
 -- unit: time
--- about: The average lead time in calendar time, in four parts. The parts end when a change is ready for review, is first reviewed, is merged and is deployed. The chart shows averages because medians do not add up. Commits imported from git are left out, because their parts are not known.
+-- about: The average lead time in calendar time, in four parts. The parts end when a change is ready for review, is first reviewed, is merged and is deployed. The chart shows averages because medians do not add up. Commits imported from git are left out, because their parts are not known. A pull request from before the connection has only the last part.
 -- explains: lead-time-parts
 SELECT p.period_start AS period_start, coding_seconds, pickup_seconds, review_seconds, deploy_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},

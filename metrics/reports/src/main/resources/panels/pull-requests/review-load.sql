@@ -1,7 +1,7 @@
 -- title: Review load
 -- order: 280
 -- chart: table
--- about: How each team's reviews are spread over its reviewers. A review counts for the team of the reviewer, or else of the service. The spread has the counts of the ten busiest reviewers, without their names.
+-- about: How each team's reviews are spread over its reviewers. A review counts for the team of the reviewer, or else of the service. Each review counts, also a repeated review or the review of a bot's pull request. The spread has the counts of the ten busiest reviewers, without their names.
 SELECT
     team,
     concat('team:', team) AS link,

@@ -1,7 +1,8 @@
 -- title: Review queue
 -- order: 205
 -- chart: table
--- about: Pull requests without approval, and who must act next. The list shows what is open and ready now, regardless of the selected period, the longest wait first. Pull requests without an update, a review or a comment for 30 days are only counted. A review that does not approve passes the turn to the author. A push, a new request or an answer to a comment passes it back. An import does not know the requested reviewers.
+-- about: Pull requests without approval, and who must act next. The list shows what is open and ready now, regardless of the selected period, the longest wait first. Pull requests without an update, a review or a comment for 30 days are only counted. A review that does not approve passes the turn to the author. A push, a new request or an answer to a comment passes it back. A pull request from before the connection is listed once somebody requests a review or changes. An import does not know the requested reviewers.
+WITH arrayConcat(requested_reviewer_logins, arrayMap(name -> concat('team ', name), requested_teams)) AS requested
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
     concat('change:', change_key) AS link,
@@ -10,8 +11,11 @@ SELECT
     waiting_seconds AS calendar_time_seconds,
     title,
     author_login,
-    if(knows_requests, arrayConcat(requested_reviewer_logins, arrayMap(name -> concat('team ', name), requested_teams)), ['not known'])
-        AS reviewer_logins,
+    multiIf(
+        NOT knows_requests, ['not known'],
+        notEmpty(requested) OR next_actor = 'author', requested,
+        first_review_at IS NULL AND reviews = 0, ['nobody was asked'],
+        ['nobody was asked again']) AS reviewer_logins,
     additions + deletions AS changed_lines,
     url,
     count() OVER (PARTITION BY is_inactive) AS all_rows,

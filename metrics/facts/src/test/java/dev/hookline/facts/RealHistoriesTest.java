@@ -76,6 +76,7 @@ class RealHistoriesTest {
     assertThat(facts.changes())
         .filteredOn(row -> row.leadTime().leadSeconds() != null)
         .isNotEmpty()
+        .filteredOn(row -> row.leadTime().codingSeconds() != null)
         .allSatisfy(RealHistoriesTest::assertPartsAddUp);
 
     Collections.shuffle(objects, new Random(1));

@@ -8,8 +8,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lead time and its parts, in seconds. A part is null until it has ended. The parts end at the
- * deployment at the latest, are never negative, and add up to the total.
+ * A lead time and its parts, in seconds. A part is null until it has ended, or if it was not seen.
+ * The parts end at the deployment at the latest, are never negative, and add up to the total.
  *
  * @param codingSeconds before the merge, while the change was not ready for review
  * @param pickupSeconds while the change was ready, until the first review or else the merge
@@ -67,10 +67,14 @@ public record LeadTime(
       long workingPickup = ready.workingSecondsUntil(pickedUpAt, hours);
       Working working =
           new Working(workingPickup, ready.workingSecondsUntil(end, hours) - workingPickup);
-      return ofMerged(
-          startedAt, end, pickup, ready.secondsUntil(end) - pickup, working, deployedAt);
+      LeadTime time =
+          ofMerged(startedAt, end, pickup, ready.secondsUntil(end) - pickup, working, deployedAt);
+      return ready.isStartKnown()
+          ? time
+          : new LeadTime(
+              null, null, null, time.deploySeconds(), time.leadSeconds(), Working.UNKNOWN);
     }
-    if (reviewedAt != null) {
+    if (reviewedAt != null && ready.isStartKnown()) {
       long pickup = ready.secondsUntil(reviewedAt);
       Working working = new Working(ready.workingSecondsUntil(reviewedAt, hours), null);
       return new LeadTime(

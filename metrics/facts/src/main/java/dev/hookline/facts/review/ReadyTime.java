@@ -14,12 +14,14 @@ public final class ReadyTime {
   private record Span(Instant from, Instant until) {}
 
   private final List<Span> spans = new ArrayList<>();
+  private final boolean isStartKnown;
 
   /** Follows the states of a pull request from its creation to its end. */
   public ReadyTime(PullRequestHistory request) {
     Instant end = request.end();
     Instant since = Timeline.min(request.latest().createdAt(), end);
     boolean isReady = !wasOpenedAsDraft(request);
+    isStartKnown = !isReady || wasOpeningSeen(request);
     for (PullRequestChange state : request.states()) {
       // The end of a draft is dated by the last change of the pull request, which may be later.
       Instant at = Timeline.max(since, Timeline.min(state.at(), end));
@@ -39,9 +41,14 @@ public final class ReadyTime {
     }
   }
 
-  /** Returns when the pull request first became ready; null if it was always a draft. */
+  /** Returns false if the pull request was ready, and perhaps reviewed, before its first event. */
+  boolean isStartKnown() {
+    return isStartKnown;
+  }
+
+  /** Returns when the pull request first became ready; null if it never did, or that is unknown. */
   public @Nullable Instant firstReadyAt() {
-    return spans.isEmpty() ? null : spans.get(0).from();
+    return spans.isEmpty() || !isStartKnown ? null : spans.get(0).from();
   }
 
   /** Returns since when the pull request has been ready; null if it is a draft or has ended. */
@@ -70,6 +77,11 @@ public final class ReadyTime {
     return spans.stream()
         .mapToLong(span -> hours.secondsBetween(span.from(), Timeline.min(span.until(), at)))
         .sum();
+  }
+
+  private static boolean wasOpeningSeen(PullRequestHistory request) {
+    return request.states().isEmpty()
+        || request.states().stream().anyMatch(state -> state.action().equals("opened"));
   }
 
   private static boolean wasOpenedAsDraft(PullRequestHistory request) {

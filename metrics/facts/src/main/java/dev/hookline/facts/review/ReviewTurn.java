@@ -49,6 +49,9 @@ public record ReviewTurn(
   public static ReviewTurn of(
       PullRequestHistory request, ReadyTime ready, List<Review> reviews, People people) {
     Instant since = ready.readySince();
+    if (!ready.isStartKnown() && request.latest().createdAt().equals(since)) {
+      since = firstSignOfWaiting(request, reviews, people);
+    }
     if (since == null) {
       return NONE;
     }
@@ -91,6 +94,21 @@ public record ReviewTurn(
         stillRequested(request, reviews, people),
         participants.requestedTeams(),
         participants.knowsRequests());
+  }
+
+  /** An approval may have been missed, so only a request for a review or for changes tells. */
+  private static @Nullable Instant firstSignOfWaiting(
+      PullRequestHistory request, List<Review> reviews, People people) {
+    return Stream.concat(
+            request.states().stream()
+                .filter(state -> state.action().equals("review_requested"))
+                .map(PullRequestChange::at),
+            reviews.stream()
+                .filter(review -> review.state().equals("changes_requested"))
+                .filter(review -> ReviewTimes.counts(review, people))
+                .map(Review::submittedAt))
+        .min(Comparator.naturalOrder())
+        .orElse(null);
   }
 
   /** Returns the times of the pushes, and of the requests for a review. */

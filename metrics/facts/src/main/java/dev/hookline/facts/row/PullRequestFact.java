@@ -76,7 +76,7 @@ public record PullRequestFact(
   /**
    * The reviews by other humans, before the pull request was merged or closed.
    *
-   * @param readyAt when it was ready for review first; null if it was a draft all the time
+   * @param readyAt when it was ready for review first; null if it never was, or that is unknown
    * @param firstReviewAt first review or comment while it was ready
    * @param approvedAt first approval
    * @param reviews number of reviews, without comments

@@ -61,7 +61,9 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
     String since = since() == null ? "" : format(since());
     return switch (status.state()) {
       case DRAFT -> "a draft, opened on " + since;
-      case WAITING_FOR_REVIEW -> "waiting for the first review since " + since;
+      case WAITING_FOR_REVIEW ->
+          (status.mayHaveUnseenReviews() ? "open since " : "waiting for the first review since ")
+              + since;
       case IN_REVIEW -> "in review since " + since;
       case APPROVED -> "approved on " + since + ", not yet merged";
       case CLOSED -> "closed without a merge" + (since.isEmpty() ? "" : " on " + since);

@@ -57,7 +57,10 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
   private String stateClause(ChangeState state, ChangeStatus status) {
     return switch (state) {
       case DRAFT -> "Not live: it is a draft";
-      case WAITING_FOR_REVIEW -> "Not live: open, and not reviewed yet";
+      case WAITING_FOR_REVIEW ->
+          status.mayHaveUnseenReviews()
+              ? "Not live: open, and its earlier reviews are not known"
+              : "Not live: open, and not reviewed yet";
       case IN_REVIEW -> "Not live: reviewed, but not approved yet";
       case APPROVED -> "Not live: approved, but not merged yet";
       case CLOSED -> "Not live: closed without a merge on " + wording.time(status.endedAt());

@@ -44,6 +44,11 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
         : ChangeState.WAITING_FOR_REVIEW;
   }
 
+  /** Returns whether the pull request was ready, and perhaps reviewed, before its first event. */
+  public boolean mayHaveUnseenReviews() {
+    return !pullRequest.has("ready_at") && !pullRequest.isTrue("draft");
+  }
+
   /** Returns whether some of its services run the change, but not all. */
   boolean isPartlyLive() {
     return !liveServices().isEmpty()

@@ -94,7 +94,7 @@ final class ChangeTimeline {
     if (opened != null && opened.equals(ready)) {
       timeline.addStep(opened, "Opened, ready for review");
     } else {
-      timeline.addStep(opened, "Opened as a draft");
+      timeline.addStep(opened, status.mayHaveUnseenReviews() ? "Opened" : "Opened as a draft");
       timeline.addStep(ready, "Ready for review");
     }
     Instant reviewed = pullRequest.timeOrNull("first_review_at");

@@ -87,7 +87,8 @@ final class ChangeWaits {
             ? "first commit"
             : "opened";
     if (ready == null) {
-      add("coding", new Label("Coding", first + " → " + last), "", end);
+      String name = status.mayHaveUnseenReviews() ? "Coding and review" : "Coding";
+      add("coding", new Label(name, first + " → " + last), "", end);
       return;
     }
     add("coding", new Label("Coding", first + " → ready"), "", ready);

@@ -13,6 +13,7 @@ final class Histories {
     Histories histories = new Histories();
     DeploymentHistories.addTo(histories);
     PullRequestHistories.addTo(histories);
+    ReviewTileHistories.addTo(histories);
     IssueHistories.addTo(histories);
     PeriodHistories.addTo(histories);
     PayloadHistories.addTo(histories);
