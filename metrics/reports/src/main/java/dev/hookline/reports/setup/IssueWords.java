@@ -74,8 +74,11 @@ record IssueWords(WordSource source) {
     if (decision.matches()) {
       meaning = incidents.matchAll() ? "An incident, if both type and label fit." : "An incident.";
     }
-    if (source.catalog().issues().bugs().matches(name)) {
+    DecidedBy decidedBy = decision.decidedBy();
+    Patterns.Decision bug = source.catalog().issues().bugs().decide(List.of(name));
+    if (bug.matches() && !isDoubtful) {
       meaning += " It counts as a bug, by issues.bugs.";
+      decidedBy = decidedBy == DecidedBy.NOBODY ? bug.decidedBy() : decidedBy;
     }
     String key = row.text("kind");
     CatalogEdit include = edit("Count it as an incident", "incidents", key, name, true);
@@ -89,7 +92,7 @@ record IssueWords(WordSource source) {
             isLabel ? "label " + name : name,
             row.number("issues"),
             "issue",
-            new Meaning(meaning, decision.decidedBy(), isDoubtful),
+            new Meaning(meaning, decidedBy, isDoubtful),
             isDoubtful
                 ? List.of(include, exclude)
                 : List.of(decision.matches() ? exclude : include)));

@@ -122,6 +122,20 @@ class AssumptionsIT {
   }
 
   @Test
+  @Order(2)
+  void aBugIsDecidedByTheRuleThatMakesItOne() {
+    database
+        .writer()
+        .text(
+            "INSERT INTO issues (org, source, id, type, created_at) VALUES ('plain', 'jira', 1, 'Bug', '2026-03-30')",
+            "TSV");
+    PanelFilter filter = PanelFilter.of("plain", Instant.parse("2026-03-01T00:00:00Z"), NOW);
+
+    assertThat(summaries(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN)))
+        .containsExactly("Bug, 1 issue, default");
+  }
+
+  @Test
   @Order(3)
   void aNumberSaysWhatCouldMakeItWrongForItsFilter() {
     assertThat(warnings("dora", ""))
