@@ -1,15 +1,20 @@
 -- title: Audits
 -- order: 650
 -- chart: table
--- about: Whether each accepted event is stored exactly once. An audit compares events in Kafka with rows in ClickHouse, for all organisations. "Records" says which part of Kafka it read. The worker runs audits, and so does "hookline audit". The newest audit comes first.
+-- about: Whether each accepted event is stored exactly once. An audit compares events in Kafka with rows in ClickHouse, for all organisations. "Records" says which part of Kafka it read. Each compared event was stored, dropped as a duplicate, rejected or lost. The worker runs audits, and so does "hookline audit". The newest audit comes first.
+-- The offsets count every record. `accepted` counts identities, so it does not add up with `rejected`.
+WITH arraySum(mapValues(JSONExtract(report, 'to_offsets', 'Map(String, Int64)')))
+    - arraySum(mapValues(JSONExtract(report, 'from_offsets', 'Map(String, Int64)'))) AS offsets
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,
     multiIf(after_gap, 'new, after a gap', continuous, 'new', ifNull(formatDateTime(since, 'since %F %R UTC'), 'all')) AS records,
-    accepted AS events_compared,
-    rows,
+    greatest(offsets, toInt64(accepted)) AS events_compared,
+    rows AS stored,
+    greatest(events_compared - rows - rejected - lost, 0) AS duplicates_dropped,
+    rejected,
     lost,
-    duplicates,
+    duplicates AS stored_twice,
     invented + payload_mismatch + aggregate_difference + view_difference + object_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
