@@ -1,7 +1,7 @@
 // The alerts on the page Pipeline: the latest outbox messages, their destinations and the rules.
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
-import { capitalized, element, folded, replaceIfChanged } from "./dom.js";
+import { capitalized, duration, element, folded, replaceIfChanged } from "./dom.js";
 import { captionViews } from "./panel.js";
 import { tableView } from "./table.js";
 import { parameter } from "./url.js";
@@ -24,7 +24,6 @@ export const alertCards = element("div", { id: "alerts", class: "cards" });
 const state = (name) =>
   element("span", { class: "state", "data-level": LEVELS[name] }, capitalized(name));
 const time = (iso) => iso.slice(5, 19).replace("T", " ");
-const age = (seconds) => (seconds < 120 ? `${seconds} s` : `${Math.round(seconds / 60)} min`);
 
 /** Creates a cell of a ResultTable. Sorting and CSV use the value, and the page shows the view. */
 export function cell(value, ...view) {
@@ -93,7 +92,7 @@ function destinationRow({ destination, disabled, pending, failed, oldestPendingS
   return [
     cell(destination, destination, " ", disabled && state("disabled")),
     cell(pending, pending.toLocaleString("en")),
-    pending ? cell(oldestPendingSeconds, age(oldestPendingSeconds)) : cell(null, "–"),
+    pending ? cell(oldestPendingSeconds, duration(oldestPendingSeconds)) : cell(null, "–"),
     cell(
       failed,
       element("span", { "data-level": failed > 0 && "bad" }, failed.toLocaleString("en")),

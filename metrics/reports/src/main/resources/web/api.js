@@ -14,9 +14,18 @@ export async function getText(path, parameters = {}, timeoutMs = 90_000) {
     throw new Error("The console is not responding.");
   });
   if (!response.ok) {
-    throw Object.assign(new Error(await response.text()), { isPermanent: response.status < 500 });
+    const message = plainMessage(await response.text());
+    throw Object.assign(new Error(message), { isPermanent: response.status < 500 });
   }
   return response.text();
+}
+
+/** Replaces an exception of ClickHouse by a sentence. */
+function plainMessage(text) {
+  if (text.includes("TIMEOUT_EXCEEDED")) {
+    return "The query took too long. Choose a shorter time range, or raise clickhouse.queryTimeout.";
+  }
+  return text.replace(/Code: \d+\. |DB::Exception: | \(version .*/g, "");
 }
 
 /**

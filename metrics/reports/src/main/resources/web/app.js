@@ -2,7 +2,6 @@
 import { filters, navigate, link, parameter } from "./url.js";
 import { alertCards, watchAlerts } from "./alerts.js";
 import { get, poller } from "./api.js";
-import { sharedTimeUnit } from "./chart.js";
 import { showDetails } from "./details.js";
 import { element, pageTitle, replace, setText } from "./dom.js";
 import { latestEventsCard, watchLatestEvents } from "./events.js";
@@ -209,10 +208,10 @@ async function showPanels(page, isOutdated) {
   if (shownUrl !== requestedUrl) showMessage(page);
   shownUrl = requestedUrl;
   setText(scope, loaded.filter);
-  const timeUnit = sharedTimeUnit(responses);
-  responses.forEach((response) => showCard({ ...response, timeUnit }));
+  responses.forEach(showCard);
   if (isNewUrl) scrollToAnchor();
-  const failed = responses.find((response) => response.error);
+  // A card keeps its old numbers if a refresh fails. Then the page must say that they are old.
+  const failed = responses.find(({ panel, error }) => error && isLoaded(panel));
   if (failed) throw failed.error;
 }
 
@@ -241,11 +240,16 @@ function ignoredFiltersNote(panel) {
   return ignored.length > 0 && `all ${ignored.map(({ plural }) => plural).join(" and ")}`;
 }
 
+function isLoaded(panel) {
+  return document.querySelector(`#panel-${panel.name}:not(:has(.not-loaded))`) !== null;
+}
+
 function showCard(response) {
-  const { panel, table, timeUnit } = response;
+  const { panel, table, error } = response;
   const old = document.getElementById(`panel-${panel.name}`);
-  if (old && (response.error || rendered.get(old) === JSON.stringify(response))) return;
-  const card = panelCard(panel, { table, timeUnit, link, note: ignoredFiltersNote(panel) });
+  if (isLoaded(panel) && (error || rendered.get(old) === JSON.stringify(response))) return;
+  const note = ignoredFiltersNote(panel);
+  const card = panelCard(panel, { table, link, note, error, retry: showPage });
   rendered.set(card, JSON.stringify(response));
   if (old) replace(old, card);
   else if (eventsOnly && LEADING_PANELS.includes(panel.name)) latestEventsCard.before(card);

@@ -1,15 +1,11 @@
 // Draws line and bar charts with ECharts, and rows of stacked bars as HTML. The colours come from style.css.
-import { capitalized, element, folded } from "./dom.js";
+import { capitalized, duration, element, folded } from "./dom.js";
 import { linkedText } from "./table.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 const PHONE = matchMedia("(max-width: 580px)");
-const TIME_UNITS = [
-  [86_400, " d"],
-  [3_600, " h"],
-  [60, " min"],
-  [1, " s"],
-];
+/** The distances in seconds between the lines of a time axis. Longer distances are whole days. */
+const TIME_STEPS = [1, 5, 15, 60, 120, 300, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200];
 const SYMBOLS = ["circle", "diamond", "rect"];
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
@@ -41,16 +37,16 @@ class Chart extends HTMLElement {
 addEventListener("DOMContentLoaded", () => customElements.define("hookline-chart", Chart));
 
 /** Creates a chart from a table. A click on a bar or point calls the optional open(row, column). */
-export function chartView(panel, table, timeUnit, open) {
+export function chartView(panel, table, open) {
   const label = `Chart: ${panel.title}. The button Table shows its numbers.`;
   return Object.assign(element("hookline-chart", { role: "img", "aria-label": label }), {
     open,
-    options: () => options(panel, table, timeUnit),
+    options: () => options(panel, table),
   });
 }
 
 /** Creates a bar for each row, from the parts of its lead time. The name leads to the row's page. */
-export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
+export function stackedRowsView(panel, { columns, rows }) {
   const [title, lead, note] = ["title", "lead_seconds", "note"].map((name) =>
     columns.findIndex((column) => column.name === name),
   );
@@ -66,7 +62,7 @@ export function stackedRowsView(panel, { columns, rows }, [divisor, unit]) {
       row[title]?.value,
     );
     const segments = parts.map((i) => ({ ...row[i], name: capitalized(columns[i].label) }));
-    const amount = row[lead]?.text ?? `${(total(row) / divisor).toFixed(1)}${unit}`;
+    const amount = row[lead]?.text ?? duration(Math.round(total(row)));
     return element(
       "li",
       {},
@@ -109,23 +105,30 @@ function stackedBar(segments, total, longest) {
   );
 }
 
-/** Returns the [seconds, suffix] that all time axes of a page use: the largest unit that suits its highest and its lowest chart. */
-export function sharedTimeUnit(responses) {
-  const peaks = responses
-    .filter(hasTimeAxis)
-    .map(peakOf)
-    .filter((peak) => peak > 0);
-  const suits = ([seconds]) =>
-    Math.max(...peaks) >= 3 * seconds && Math.min(...peaks) >= seconds / 2;
-  return TIME_UNITS.find(suits) ?? TIME_UNITS.at(-1);
+/** Returns the lines and the labels of the y axis. Durations read as they do in the tables. */
+function valueScale(panel, table) {
+  const { unit } = table.columns[1];
+  if (unit === "SHARE") return { formatter: "{value} %" };
+  if (unit === "NUMBER") return { formatter: "{value}", minInterval: 1 };
+  const isWorkingTime = unit === "WORKING_SECONDS";
+  const minStep = Math.max(peakOf(panel, table) / 4, isWorkingTime ? 60 : 1);
+  const interval =
+    TIME_STEPS.find((step) => step >= minStep) ?? Math.ceil(minStep / 86_400) * 86_400;
+  const format = isWorkingTime ? workingDuration : duration;
+  return {
+    formatter: (seconds) => (seconds === 0 ? "0" : format(seconds)),
+    interval,
+    max: ({ max }) => Math.max(1, Math.ceil(max / interval)) * interval,
+  };
 }
 
-function hasTimeAxis({ panel, table }) {
-  return ["line", "bar", "stacked"].includes(panel.chart) && table?.columns[1].unit === "SECONDS";
+/** Working time has no days. The caption says "working", for which a phone's axis has no room. */
+function workingDuration(seconds) {
+  return seconds < 86_400 ? duration(seconds) : `${seconds / 3_600} h`;
 }
 
 /** Returns the height of a chart's highest point or bar. */
-function peakOf({ panel, table }) {
+function peakOf(panel, table) {
   const valuesByRow = table.rows.map((row) => row.slice(1).map(({ value }) => value));
   return Math.max(0, ...(panel.chart === "stacked" ? valuesByRow.map(sum) : valuesByRow.flat()));
 }
@@ -215,11 +218,12 @@ function labelLayout({ columns, rows }) {
   return { interval: 0, rotate, width: 90, overflow: "truncate" };
 }
 
-function options(panel, table, timeUnit) {
+function options(panel, table) {
   const { columns, rows } = table;
-  const scales = { SECONDS: timeUnit, WORKING_SECONDS: [3600, " h"], SHARE: [0.01, " %"] };
-  const [divisor, unit] = scales[columns[1].unit] ?? [1, ""];
-  const axisName = unit || panel.title.toLowerCase().includes(panel.unit) ? "" : panel.unit;
+  const { unit } = columns[1];
+  const { formatter, ...lines } = valueScale(panel, table);
+  const axisName =
+    unit !== "NUMBER" || panel.title.toLowerCase().includes(panel.unit) ? "" : panel.unit;
   const isRunning = (row) =>
     table.running && columns[0].name === "period_start" && row === rows.length - 1;
   const running = isRunning(rows.length - 1);
@@ -269,9 +273,9 @@ function options(panel, table, timeUnit) {
       nameGap: 10,
       splitNumber: 4,
       splitLine: line,
-      minInterval: { SHARE: 0, SECONDS: 0.5, WORKING_SECONDS: 0.5 }[columns[1].unit] ?? 1,
-      axisLabel: { ...text, formatter: `{value}${unit}` },
+      ...lines,
+      axisLabel: { ...text, formatter },
     },
-    series: series(panel, table, divisor, running),
+    series: series(panel, table, unit === "SHARE" ? 0.01 : 1, running),
   };
 }

@@ -67,6 +67,21 @@ export function pageTitle(page) {
   return page === "ci" ? "CI" : capitalized(page.replaceAll("-", " "));
 }
 
+/** Formats seconds as the API does, such as "2 d 3 h". */
+export function duration(exactSeconds) {
+  if (exactSeconds < 60) return `${exactSeconds} s`;
+  const step = exactSeconds < 86_400 ? 60 : 3_600;
+  const seconds = Math.round(exactSeconds / step) * step;
+  const units = [
+    [86_400, "d"],
+    [3_600, "h"],
+    [60, "min"],
+  ];
+  const i = units.findIndex(([size]) => seconds >= size);
+  const rest = i < 2 && Math.floor((seconds % units[i][0]) / units[i + 1][0]);
+  return `${Math.floor(seconds / units[i][0])} ${units[i][1]}${rest ? ` ${rest} ${units[i + 1][1]}` : ""}`;
+}
+
 /** Replaces each time in ISO 8601 by one such as "2026-03-02 14:05 UTC". */
 export function withPlainTimes(text) {
   return text.replace(/(\d{4}-\d\d-\d\d)T(\d\d:\d\d)[\d:.]*Z/g, "$1 $2 UTC");

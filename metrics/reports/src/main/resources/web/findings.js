@@ -29,8 +29,11 @@ const BARS = {
   "queue-time": "Queue time",
 };
 
-/** Creates the content of the card. link(changes) returns a URL. A report has no links. */
-export function findingViews({ columns, rows }, link) {
+/**
+ * Creates the content of the card. link(changes) returns a URL. A report has no links.
+ * If there are findings, the sentence on what was tested is added to the element `explanation`.
+ */
+export function findingViews({ columns, rows }, link, explanation) {
   if (rows.length === 0) return [element("p", { class: "nothing" }, NOT_COMPUTED)];
   const field = (row, part) =>
     Object.fromEntries(columns.map(({ name }, i) => [name, row[i][part]]));
@@ -46,12 +49,11 @@ export function findingViews({ columns, rows }, link) {
     tested > 0
       ? `${tested} of ${tested + small} metrics had enough data for the test at ${field(rows[0], "text").computed_at}.`
       : `Nothing else ${NOT_TESTED}`;
-  return [
-    items.length > 0
-      ? folded(element("ol", {}, items), true)
-      : element("p", { class: "nothing" }, NONE),
-    element("p", { class: "legend" }, coverage),
-  ];
+  if (items.length === 0) {
+    return [element("p", { class: "nothing" }, NONE), element("p", { class: "legend" }, coverage)];
+  }
+  explanation.append(coverage);
+  return [folded(element("ol", {}, items), true)];
 }
 
 function findingView(finding, link) {
@@ -110,10 +112,9 @@ function weeksView({
   previous_value: previous,
 }) {
   const isShift = kind === "shift";
-  const first = Math.max(
-    0,
-    weeks.findLastIndex((week) => week <= since),
-  );
+  const sinceWeek = weeks.findLastIndex((week) => week <= since);
+  // A stall starts after the bar of the last deployment.
+  const first = kind === "stall" ? values.findLastIndex(Boolean) + 1 : Math.max(0, sinceWeek);
   const step = 100 / weeks.length;
   // One extreme week must not flatten the shift.
   const highest =

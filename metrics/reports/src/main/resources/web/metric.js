@@ -16,7 +16,7 @@ export function headlineViews({ columns, rows, running }, link) {
       href ? "a" : "div",
       { href },
       element("span", { class: "label" }, metric.text),
-      valueView(value, verdict),
+      valueView(value, isUntested(value, verdict)),
       element("span", { class: "label counts" }, capitalized(counts.value)),
       previous.text !== "–" &&
         element(
@@ -33,17 +33,35 @@ export function headlineViews({ columns, rows, running }, link) {
 }
 
 /** Explains the mark of an untested value, if the view has one. */
-export function metricLegend(view) {
+function metricLegend(view) {
   return view.querySelector(".untested") ? element("p", { class: "legend" }, `* ${UNTESTED}.`) : "";
 }
 
-function valueView({ value, text }, verdict) {
-  const mark = { class: "untested", role: "img", "aria-label": UNTESTED };
-  const isUntested = value !== null && verdict?.value === "too little data";
-  return element("span", {}, element("strong", {}, text), isUntested && element("span", mark, "*"));
+/** Says once for a table how many values of each metric are untested. */
+export function untestedNote({ columns, rows }) {
+  const metrics = columns.flatMap(({ name, label }, i) => {
+    const verdict = columns.findIndex((column) => column.name === `${name}_verdict`);
+    const count = rows.filter((row) => isUntested(row[i], row[verdict])).length;
+    return count > 0 ? `${label} in ${count} of ${rows.length}` : [];
+  });
+  if (metrics.length === 0) return "";
+  return element(
+    "p",
+    { class: "legend" },
+    `${UNTESTED}: ${metrics.join(", ")} ${rows.length > 1 ? "rows" : "row"}.`,
+  );
 }
 
-/** Shows a finding with its two values. The arrow of a shift says whether the value rose or fell. */
+function isUntested({ value }, verdict) {
+  return value !== null && verdict?.value === "too little data";
+}
+
+function valueView({ text }, isMarked) {
+  const mark = { class: "untested", role: "img", "aria-label": UNTESTED };
+  return element("span", {}, element("strong", {}, text), isMarked && element("span", mark, "*"));
+}
+
+/** Shows a finding as a link to it, or else with its two values. The arrow of a shift says whether the value rose or fell. */
 function findingView(verdict, metric, href, isRepeated) {
   if (!FINDINGS.includes(verdict?.value)) return null;
   const [since, values] = verdict.text.split(/: (?!.*: )/);
@@ -52,7 +70,7 @@ function findingView(verdict, metric, href, isRepeated) {
     href ? "a" : "span",
     { href, class: "verdict", "data-mark": verdict.value, "data-sign": sign || null },
     isRepeated ? `Also ${verdict.value} ` : `${capitalized(since)} `,
-    element("span", {}, values ?? ""),
+    !href && element("span", {}, values ?? ""),
   );
 }
 
@@ -85,10 +103,11 @@ export function metricCells({ columns, rows, running }, i) {
     const isRepeated = row.findIndex((_, n) => since(row, n) === since(row, i)) < i;
     const href = objectLink(row[indexOf("link")]?.value);
     const shortCounts = counts.text.replace(/(?<=\d) deployments?$/, "");
+    const title = [counts.text, verdict?.text].filter(Boolean).join("; ");
     return element(
       "div",
-      { class: "metric", title: counts.text, style },
-      valueView(row[i], verdict),
+      { class: "metric", title, style },
+      valueView(row[i]),
       sparkline(trend?.value.slice(start) ?? [], running, 3) ||
         (hasNews(row) && element("span", { class: "label" }, shortCounts)),
       findingView(verdict, columns[i].name, href, isRepeated),

@@ -3,7 +3,7 @@ import { chartView, stackedRowsView } from "./chart.js";
 import { csvButton } from "./csv.js";
 import { element, folded } from "./dom.js";
 import { findingViews } from "./findings.js";
-import { headlineViews, metricLegend } from "./metric.js";
+import { headlineViews, untestedNote } from "./metric.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
 
@@ -11,10 +11,10 @@ import { navigate } from "./url.js";
 const SHORT_LISTS = ["not-yet-live", "failed-deployments"];
 
 /**
- * Creates a panel's card. Without a table it shows "Not loaded".
- * link(details) returns the URL of the explanation. A report has no links. timeUnit is shared by the page's charts.
+ * Creates a panel's card. Without a table it shows the error, and a button that calls retry().
+ * link(details) returns the URL of the explanation. A report has no links.
  */
-export function panelCard(panel, { table, link, note, timeUnit }) {
+export function panelCard(panel, { table, link, note, error, retry }) {
   const shown = table && { ...table, rows: rowsWithData(table) };
   const explainLink =
     link && panel.explains && ((details) => link({ explain: panel.explains, ...details }));
@@ -43,27 +43,36 @@ export function panelCard(panel, { table, link, note, timeUnit }) {
   );
   card.classList.toggle("wide", isWide(panel, shown));
   if (!shown) {
-    card.append(element("p", { class: "none" }, "Not loaded"));
+    card.append(errorView(error, retry));
   } else if (panel.chart === "findings") {
-    card.append(...findingViews(shown, link));
+    card.append(...findingViews(shown, link, caption.querySelector(".explanation")));
   } else if (shown.rows.length === 0) {
     card.append(element("p", { class: "none" }, panel.chart === "table" ? "None" : "No data"));
   } else if (panel.chart === "value") {
     card.append(...headlineViews(shown, link));
   } else if (panel.chart === "table") {
     card.append(folded(tableView(shown, panel.title), SHORT_LISTS.includes(panel.name)));
-    card.append(metricLegend(card));
+    card.append(untestedNote(shown));
     if (panel.name === "teams") {
       card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));
     }
   } else {
     const views =
       panel.chart === "stacked-rows"
-        ? [stackedRowsView(panel, shown, timeUnit), tableView(shown, panel.title)]
-        : linkedChartAndTable(panel, shown, timeUnit, explainLink);
+        ? [stackedRowsView(panel, shown), tableView(shown, panel.title)]
+        : linkedChartAndTable(panel, shown, explainLink);
     card.append(figure(panel, views, actions));
   }
   return card;
+}
+
+function errorView({ message }, retry) {
+  const button = element("button", {}, "Retry");
+  button.addEventListener("click", () => {
+    button.textContent = "Retrying…";
+    retry();
+  });
+  return element("div", { class: "empty not-loaded" }, element("p", {}, message), button);
 }
 
 /** Returns the caption, which is the first sentence of `about`, and a button that shows the rest. */
@@ -111,8 +120,8 @@ function isWide(panel, table) {
 }
 
 /** Creates a chart and its table. Each point and each cell leads to its explanation, if there is one. */
-function linkedChartAndTable(panel, table, timeUnit, explainLink) {
-  if (!explainLink) return [chartView(panel, table, timeUnit), tableView(table, panel.title)];
+function linkedChartAndTable(panel, table, explainLink) {
+  if (!explainLink) return [chartView(panel, table), tableView(table, panel.title)];
   const { columns, rows } = table;
   function pointLink(row, i) {
     const isOverTime = columns[0].name === "period_start";
@@ -122,7 +131,7 @@ function linkedChartAndTable(panel, table, timeUnit, explainLink) {
   }
   const openPoint = (row, i) => navigate(pointLink(rows[row], i));
   const cellLink = (row, i) => i > 0 && element("a", { href: pointLink(row, i) }, row[i].text);
-  return [chartView(panel, table, timeUnit, openPoint), tableView(table, panel.title, cellLink)];
+  return [chartView(panel, table, openPoint), tableView(table, panel.title, cellLink)];
 }
 
 /** Drops the periods before the first data. A share or a time of 0 is data, a count of 0 is not. */

@@ -1,5 +1,4 @@
 // Draws the file that `hookline report` writes. Its data is in the file.
-import { sharedTimeUnit } from "./chart.js";
 import { element, pageTitle, withPlainTimes } from "./dom.js";
 import { panelCard } from "./panel.js";
 
@@ -17,10 +16,9 @@ main.append(
   element("p", { class: "fact-warnings" }, withPlainTimes(factWarnings.join("\n"))),
 );
 for (const [page, panels] of Object.entries(pages)) {
-  const timeUnit = sharedTimeUnit(panels.map((panel) => ({ panel, table: tables[panel.name] })));
   const cards = panels.map((panel) => {
     const note = service && !panel.parameters.includes("service") && "all services";
-    return panelCard(panel, { table: tables[panel.name], timeUnit, note });
+    return panelCard(panel, { table: tables[panel.name], note });
   });
   main.append(
     element(

@@ -1,6 +1,6 @@
 // The search box of the header, and the cards of its results.
 import { get } from "./api.js";
-import { capitalized, element } from "./dom.js";
+import { capitalized, duration, element } from "./dom.js";
 import { deliveryItem } from "./events.js";
 import { itemList, itemsCard, linked, plain, time } from "./items.js";
 import { link, navigate, parameter } from "./url.js";
@@ -120,21 +120,6 @@ function incidentItem({ key, name, title, service, opened_at, resolved_at }) {
     status: resolved_at ? { text: "Resolved" } : { text: "Open", level: "bad" },
     detail: `Opened ${time(opened_at)}${service ? ` in ${service}` : ""}`,
   };
-}
-
-/** Formats seconds as the API does, such as "2 d 3 h". */
-function duration(exactSeconds) {
-  if (exactSeconds < 60) return `${exactSeconds} s`;
-  const step = exactSeconds < 86_400 ? 60 : 3_600;
-  const seconds = Math.round(exactSeconds / step) * step;
-  const units = [
-    [86_400, "d"],
-    [3_600, "h"],
-    [60, "min"],
-  ];
-  const i = units.findIndex(([size]) => seconds >= size);
-  const rest = i < 2 && Math.floor((seconds % units[i][0]) / units[i + 1][0]);
-  return `${Math.floor(seconds / units[i][0])} ${units[i][1]}${rest ? ` ${rest} ${units[i + 1][1]}` : ""}`;
 }
 
 function showQuery() {

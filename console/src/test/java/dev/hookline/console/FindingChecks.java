@@ -93,6 +93,16 @@ abstract class FindingChecks {
   }
 
   @Test
+  void aStallIsShadedAfterTheBarOfItsLastDeployment() {
+    compute(stall.replace("null]", "0]"));
+    console.open("org=acme&from=9d");
+
+    String box = "document.querySelector('.weeks .%s').getBBox()";
+    assertThat(browser.evaluate(box.formatted("shade") + ".x").asInt()).as("percent").isEqualTo(66);
+    assertThat(browser.evaluate(box.formatted("since") + ".height").asInt()).isEqualTo(1);
+  }
+
+  @Test
   void anEffectIsALineBeneathItsMainFinding() {
     writer.text(
         """
@@ -105,15 +115,17 @@ abstract class FindingChecks {
 
     assertThat(browser.texts(".findings h3")).containsExactly("acme/shop");
     assertThat(browser.texts(".findings .effect")).containsExactly("Also slower: team shop");
-    assertThat(browser.texts(".findings .legend").get(0))
-        .startsWith("Nothing else could be tested");
+    assertThat(browser.texts(".findings .explanation[hidden]").get(0))
+        .contains("Nothing else could be tested");
   }
 
   @Test
   void aMarkedCellLeadsToItsFindingAndMarkedTiles() throws IOException {
     compute(hostile, shift, stall);
     console.open("org=acme&page=services&from=27d");
-    assertThat(browser.texts("#panel-services [data-mark]")).hasSize(2);
+    assertThat(browser.texts("#panel-services [data-mark]"))
+        .hasSize(2)
+        .allMatch(text -> text.matches("\\w+ since \\d+ \\w+ "));
     assertThat(browser.texts("#panel-teams .verdict")).isEmpty();
     browser.clickAt(
         """

@@ -50,27 +50,20 @@ abstract class PanelChecks {
             [...document.querySelectorAll("hookline-chart")].map(chart => {
               const amount = text => [...text.replaceAll(/,|working /g, "").matchAll(/([0-9.]+) ?([a-z]*)/g)]
                 .reduce((sum, [, n, unit]) => sum + n * ({ min: 60, h: 3600, d: 86400 }[unit] ?? 1), 0);
-              const { series, yAxis } = echarts.getInstanceByDom(chart).getOption();
-              const unit = amount(yAxis[0].axisLabel.formatter.replace("{value}", 1));
+              const { series } = echarts.getInstanceByDom(chart).getOption();
               const drawn = (i, r) => series.flatMap(line => line.data[r] ?? []).find(point => point.column === i + 1).value;
               return [...new Set(series.map(line => line.name))].every((_, i) => [...chart.nextSibling.querySelector("tbody").rows].every((row, r) => {
                 const text = row.cells[i + 1].textContent;
                 const rounding = text.includes("d") ? 3601 : text.includes("working h") ? 1801 : /h|min/.test(text) ? 61 : 0.51;
-                return text === "–" ? drawn(i, r) == null : Math.abs(drawn(i, r) * unit - amount(text)) < rounding;
+                return text === "–" ? drawn(i, r) == null : Math.abs(drawn(i, r) - amount(text)) < rounding;
               }));
             })
             """))
         .as("whether each chart draws the numbers of its table")
         .doesNotContain("false");
-    assertThat(
-            browser.strings(
-                """
-                [...new Set([...document.querySelectorAll("hookline-chart")]
-                  .map(chart => echarts.getInstanceByDom(chart).getOption().yAxis[0].axisLabel.formatter)
-                  .filter(format => / (s|min|h|d)$/.test(format)))]
-                """))
-        .as("the units of the time axes")
-        .hasSizeLessThan(2);
+    assertThat(browser.texts("hookline-chart text, .card strong, .card .number"))
+        .as("durations in another form")
+        .noneMatch(text -> text.matches("\\d+\\.\\d+ (s|min|h|d)|0\\.\\d+ working h"));
     assertThat(browser.texts("#page > :not(.findings) ~ .value"))
         .as("headline numbers that do not come first")
         .isEmpty();
@@ -130,6 +123,28 @@ abstract class PanelChecks {
     browser.evaluate("document.querySelector('#panel-lead-time [aria-expanded]').focus()");
     browser.type(Keys.ENTER);
     browser.awaitTrue(caption + ".includes('only once it is deployed')");
+  }
+
+  @Test
+  void aPanelThatTimesOutKeepsItsPlaceAndOffersARetry() {
+    console.open("page=issues");
+    browser.evaluate(
+        """
+        window.realFetch = fetch;
+        fetch = async (url, options) => url.searchParams.get("name") === "dora"
+          ? new Response("Code: 159. DB::Exception: Timeout exceeded. (TIMEOUT_EXCEEDED)", { status: 503 })
+          : realFetch(url, options);
+        """);
+    browser.click("nav [data-page=delivery]");
+    browser.awaitText("#panel-dora", "DORA");
+
+    assertThat(browser.texts("#panel-dora").get(0)).contains("The query took too long.");
+    assertThat(browser.texts("body").get(0)).doesNotContain("DB::Exception");
+    String top = "document.querySelector('#panel-%s').offsetTop";
+    browser.awaitTrue(top.formatted("dora") + " < " + top.formatted("lead-time"));
+
+    browser.evaluate("fetch = realFetch; document.querySelector('.not-loaded button').click()");
+    browser.awaitText("#panel-dora .values", "Lead time");
   }
 
   @Test
@@ -280,7 +295,8 @@ abstract class PanelChecks {
 
   /** An age and a frequency change with the clock. */
   private static void assertText(Panel panel, String shown, String expected) {
-    boolean isAge = panel.sql().contains("now64") && expected.matches(".*\\d (s|min|h|d)");
+    boolean isAge =
+        panel.sql().contains("now64") && expected.matches(".*\\d (working )?(s|min|h|d)");
     if (!isAge && !expected.matches("[\\d.]+ a \\w+")) {
       assertThat(shown).as(panel.name()).isEqualTo(expected);
     }

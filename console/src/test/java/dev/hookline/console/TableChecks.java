@@ -126,8 +126,11 @@ abstract class TableChecks {
     assertThat(browser.texts("#panel-test td:last-child .verdict"))
         .map(String::strip)
         .containsExactly("Also worse", "Also better");
-    assertThat(browser.texts("#panel-test .untested")).hasSize(3);
-    assertThat(browser.texts("#panel-test .legend")).hasSize(1);
+    assertThat(browser.texts("#panel-test .untested")).isEmpty();
+    assertThat(browser.texts("#panel-test .legend"))
+        .singleElement()
+        .asString()
+        .endsWith("lead in 1 of 5, failed in 1 of 5 rows.");
     assertThat(download().lines())
         .contains("\"s\"" + ",0.5,\"of 12\",\"worse\"".repeat(3))
         .first()

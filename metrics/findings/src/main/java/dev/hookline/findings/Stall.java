@@ -61,8 +61,8 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
                     ? "1 change waits"
                     : Numbers.count((double) waiting) + " changes wait");
     String detail =
-        "The gap is %d days. It usually deploys every %s, and its longest gap was %s."
-            .formatted((long) gap / 86_400, Numbers.duration(usual), Numbers.duration(longest));
+        "The gap is %s. It usually deploys every %s, and its longest gap was %s."
+            .formatted(Numbers.duration(gap), Numbers.duration(usual), Numbers.duration(longest));
     return Optional.of(
         new Finding(
             "stall",

@@ -18,7 +18,7 @@ class StallTest {
             new Finding.Sentences(
                 "Since 6 December, shop has not deployed, and 7 changes wait.",
                 "",
-                "The gap is 17 days. It usually deploys every 3 d, and its longest gap was 5 d."));
+                "The gap is 17 d. It usually deploys every 3 d, and its longest gap was 5 d."));
   }
 
   @Test

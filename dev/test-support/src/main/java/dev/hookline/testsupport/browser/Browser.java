@@ -79,7 +79,7 @@ public final class Browser implements AutoCloseable {
     driver.get(address);
     awaitTrue(
         "document.querySelector('main[aria-busy=false]')"
-            + " && !document.querySelector('hookline-chart:empty, #problem:not(:empty)')");
+            + " && !document.querySelector('hookline-chart:empty, .not-loaded, #problem:not(:empty)')");
   }
 
   /**

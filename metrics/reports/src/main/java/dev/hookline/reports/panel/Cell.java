@@ -25,7 +25,7 @@ public record Cell(JsonNode value, String text) {
   private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
   /**
-   * Formats a value of any type for a table. Working time is in hours, as on the charts.
+   * Formats a value of any type for a table.
    *
    * @param value the raw value from ClickHouse's JSON
    * @param type ClickHouse's name of the column's type
@@ -33,9 +33,7 @@ public record Cell(JsonNode value, String text) {
    * @param zone the time zone in which times are shown
    */
   static Cell of(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {
-    return unit == ColumnUnit.WORKING_SECONDS && value.isNumber()
-        ? Scale.WORKING_HOURS.cell(value)
-        : new Cell(value, text(value, type, unit, zone));
+    return new Cell(value, text(value, type, unit, zone));
   }
 
   /** Formats a value that is not a timestamp. */

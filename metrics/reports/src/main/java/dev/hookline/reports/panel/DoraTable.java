@@ -43,18 +43,14 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
       }
     }
     List<Column> columns = new ArrayList<>(List.of(Column.text(kind), Column.text("link")));
-    List<Scale> scales = new ArrayList<>();
     for (Headline metric : metrics(NullNode.instance)) {
-      int index = scales.size();
       columns.addAll(columns(metric));
-      Stream<Headline> column = metricsByName.values().stream().map(row -> row.get(index));
-      scales.add(metric.scale(column.map(cell -> cell.current().value())));
     }
     List<List<Cell>> rows = new ArrayList<>();
     for (String name : metricsByName.keySet()) {
       List<Cell> row = new ArrayList<>(List.of(Cell.of(name), Cell.of(kind + ":" + name)));
-      for (int i = 0; i < scales.size(); i++) {
-        row.addAll(metricsByName.get(name).get(i).cells(verdicts.of(name), scales.get(i)));
+      for (Headline metric : metricsByName.get(name)) {
+        row.addAll(metric.cells(verdicts.of(name)));
       }
       rows.add(row);
     }

@@ -8,7 +8,6 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.reports.panel.ResultTable.Column;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * One metric in the selected range, compared with the previous range.
@@ -58,7 +57,7 @@ record Headline(
   /** Returns a cell for each of {@link #columns}, given what {@link Verdicts} has read. */
   List<Cell> row(Map<String, JsonNode> verdicts) {
     JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
-    Scale scale = scale(Stream.of(current.value, previous.value, verdict.path("value")));
+    Scale scale = scale();
     Cell before = scale.cell(previous.value);
     if (verdict.hasNonNull("value")) {
       // A finding compares two values of its own. The previous value could contradict them.
@@ -74,13 +73,14 @@ record Headline(
         name, scale.cell(current.value), Cell.of(counts), before, finding, Cell.trend(trend));
   }
 
-  /** Returns the value, counts, verdict and trend for a table whose column has this scale. */
-  List<Cell> cells(Map<String, JsonNode> verdicts, Scale scale) {
+  /** Returns the value, counts, verdict and trend for a table. */
+  List<Cell> cells(Map<String, JsonNode> verdicts) {
+    Scale scale = scale();
     Cell finding = Verdicts.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
     return List.of(scale.cell(current.value), Cell.of(counts), finding, Cell.trend(trend));
   }
 
-  Scale scale(Stream<JsonNode> values) {
-    return metric.equals("deployment-frequency") ? Scale.PER_WEEK : Scale.of(unit, values);
+  private Scale scale() {
+    return metric.equals("deployment-frequency") ? Scale.PER_WEEK : new Scale(unit, "");
   }
 }

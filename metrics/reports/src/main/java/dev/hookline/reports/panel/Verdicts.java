@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * What the findings say about the metrics of services, teams or the organisation.
@@ -75,7 +74,7 @@ final class Verdicts {
     String since = verdict + " " + row.path("origin").asText();
     JsonNode from = row.path("previous_value");
     JsonNode to = row.path("value");
-    Scale gap = Scale.of(ColumnUnit.SECONDS, Stream.of(to));
+    Scale gap = new Scale(ColumnUnit.SECONDS, "");
     String text =
         switch (verdict) {
           case "worse", "better" ->

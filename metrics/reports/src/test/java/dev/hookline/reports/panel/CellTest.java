@@ -41,11 +41,12 @@ class CellTest {
     assertThat(Cell.number(value, unit)).isEqualTo(text);
   }
 
-  @Test
-  void aColumnOfWorkingTimeHasOneUnit() throws Exception {
-    assertThat(Cell.of(json("1800"), ColumnUnit.WORKING_SECONDS).text()).isEqualTo("0.5 working h");
-    assertThat(Cell.of(json("183600"), ColumnUnit.WORKING_SECONDS).text())
-        .isEqualTo("51 working h");
+  @ParameterizedTest
+  @CsvSource({"615600, SECONDS, 7 d 3 h", "1500, WORKING_SECONDS, 25 working min"})
+  void aDurationHasOneFormInTablesAndTiles(String seconds, ColumnUnit unit, String text)
+      throws Exception {
+    assertThat(Cell.of(json(seconds), unit).text()).isEqualTo(text);
+    assertThat(new Scale(unit, "").cell(json(seconds)).text()).isEqualTo(text);
   }
 
   @Test

@@ -40,11 +40,11 @@ class DoraSummaryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2025-01-01, 3300, 30, 1.2 h, 0.9 h",
-    "2025-01-01, 604800, 1, 0.05 d, 7 d (median of 1)",
-    "2026-02-16, 3300, 30, 1.2 h, –"
+    "2025-01-01, 3300, 30, 1 h 12 min, 55 min",
+    "2025-01-01, 604800, 1, 1 h 12 min, 7 d (median of 1)",
+    "2026-02-16, 3300, 30, 1 h 12 min, –"
   })
-  void thePreviousValueHasTheSameUnitAndSaysIfItRestsOnLittle(
+  void thePreviousValueSaysIfItRestsOnLittle(
       String firstEvent, int seconds, int changes, String value, String before) throws IOException {
     String rows =
         """
@@ -66,7 +66,7 @@ class DoraSummaryTest {
   @ParameterizedTest
   @CsvSource({
     "worse, 6, 2, –, 'worse since 2 Feb: 2 a week since, 6 before'",
-    "stalled, 43200, 864000, –, 'stalled since 2 Feb: a gap of 10 d, usually 0.5 d'",
+    "stalled, 43200, 864000, –, 'stalled since 2 Feb: a gap of 10 d, usually 12 h'",
     "no shift, null, null, 1 a week, ''",
     "too little data, null, null, 1 a week, not tested"
   })

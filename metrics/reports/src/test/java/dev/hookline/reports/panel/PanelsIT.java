@@ -140,8 +140,7 @@ class PanelsIT {
         assertThat(texts(row, column + "_counts", column + "_trend"))
             .as(name + " " + column)
             .isEqualTo(texts(metric, "counts", "trend"));
-        // A column has one unit for all its rows, so the texts of the values may differ.
-        assertThat(row.get(column).value()).isEqualTo(metric.get("value").value());
+        assertThat(row.get(column)).isEqualTo(metric.get("value"));
         assertThat(row.get(column + "_verdict").value()).isEqualTo(metric.get("verdict").value());
       }
       for (Map<String, Cell> metric : rows("pull-request-summary", filter(org, kind, name))) {
@@ -189,7 +188,7 @@ class PanelsIT {
         .extracting(
             row -> texts(row, "service", "lead_time_verdict", "change_failure_rate_verdict"))
         .containsExactly(
-            List.of("s7", "worse since 2 Feb: 27 h since, 4 before", "not tested"),
+            List.of("s7", "worse since 2 Feb: 1 d 3 h since, 4 h before", "not tested"),
             List.of("s8", "", ""));
     assertThat(rows)
         .filteredOn(
@@ -202,7 +201,7 @@ class PanelsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "2026-02-23, 2026-03-02, 1.1 d, –, 'worse since 2 Feb: 1.1 d since, 0.17 before'",
+    "2026-02-23, 2026-03-02, 1 d 3 h, –, 'worse since 2 Feb: 1 d 3 h since, 4 h before'",
     "2026-01-26, 2026-02-02, 4 h, 4 h, ''"
   })
   void aLastingShiftIsMarkedFromItsDateOn(
@@ -220,6 +219,20 @@ class PanelsIT {
   void aServiceKeepsItsFindingUnderAnotherFilter() {
     assertThat(new Verdicts(client, filter("large", "team", "no team"), "service").of("s7"))
         .containsKey("lead-time");
+  }
+
+  @Test
+  void theColumnsOfAnAuditAddUp() {
+    client.text(
+        """
+        INSERT INTO audits (audited_at, accepted, rows, rejected, lost, report)
+        SELECT '2026-02-10', 696, 559, 7, 1, '{"from_offsets": {"0": 100, "1": 0}, "to_offsets": {"0": 500, "1": 300}}'
+        """,
+        "TSV");
+
+    Map<String, Cell> audit = rows("audits", filter("acme")).get(0);
+    assertThat(texts(audit, "events_compared", "stored", "duplicates_dropped", "rejected", "lost"))
+        .containsExactly("700", "559", "133", "7", "1");
   }
 
   @Test
