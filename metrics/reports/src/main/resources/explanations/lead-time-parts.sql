@@ -10,7 +10,7 @@ SELECT
         {series:String} = 'coding', coding_seconds,
         {series:String} IN ('pickup', 'wait for the first review'), pickup_seconds,
         {series:String} = 'review', review_seconds,
-        {series:String} = 'deploy', deploy_seconds,
+        {series:String} = 'deploy', if(coding_seconds IS NULL, NULL, deploy_seconds),
         lead_seconds)) AS value,
     toBool(c.counted AND value IS NOT NULL) AS counted,
     ifNull(c.why_not, if(value IS NULL, 'part not known', '')) AS why_not,

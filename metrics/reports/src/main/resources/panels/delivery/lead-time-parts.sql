@@ -2,7 +2,7 @@
 -- order: 130
 -- chart: stacked
 -- unit: time
--- about: The average lead time in calendar time, in four parts. The parts end when a change is ready for review, is first reviewed, is merged and is deployed. The chart shows averages because medians do not add up. Commits imported from git are left out, because their parts are not known. A pull request from before the connection has only the last part.
+-- about: The average lead time in calendar time, in four parts. The parts end when a change is ready for review, is first reviewed, is merged and is deployed. The chart shows averages because medians do not add up. Commits imported from git are left out, because their parts are not known. So are pull requests from before the connection.
 -- explains: lead-time-parts
 SELECT p.period_start AS period_start, coding_seconds, pickup_seconds, review_seconds, deploy_seconds
 FROM internal_periods(period = {period:String}, tz = {tz:String},
@@ -18,7 +18,7 @@ LEFT JOIN
     FROM internal_dora_changes(
         org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
         `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS c
-    WHERE counted
+    WHERE counted AND c.coding_seconds IS NOT NULL
     GROUP BY period_start
 ) AS c ON p.period_start = c.period_start
 ORDER BY period_start

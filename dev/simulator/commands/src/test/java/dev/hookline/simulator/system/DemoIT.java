@@ -176,6 +176,7 @@ class DemoIT {
     assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
     assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
 
+    // The demo sends only the newest events. A pull request that was opened before has no parts.
     JsonNode leadTime =
         Installation.load(new Home(HOME).installationFile(), System.getenv())
             .analyst()
@@ -185,7 +186,7 @@ class DemoIT {
                     SELECT avg(coding_seconds) AS coding, avg(pickup_seconds) AS pickup,
                       avg(review_seconds) AS review, avg(deploy_seconds) AS deploy, avg(lead_seconds) AS total
                     FROM v_changes
-                    WHERE org = 'acme' AND counted AND deployed_at > now() - INTERVAL 4 WEEK"""))
+                    WHERE org = 'acme' AND counted AND coding_seconds IS NOT NULL AND deployed_at > now() - INTERVAL 4 WEEK"""))
             .at("/data/0");
     double parts = 0;
     for (String part : List.of("coding", "pickup", "review", "deploy")) {
