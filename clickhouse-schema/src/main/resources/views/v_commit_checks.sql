@@ -1,5 +1,5 @@
 -- The checks of each commit: the runs that a push, a pull request or a merge queue started for it.
--- Only the last attempt of a run counts.
+-- A run has the result of its last attempt. It has the times of its longest, because a re-run may repeat only one job.
 CREATE VIEW ${database}.v_commit_checks
 (
     org            LowCardinality(String) COMMENT 'organisation',
@@ -8,9 +8,10 @@ CREATE VIEW ${database}.v_commit_checks
     repo_name      LowCardinality(String) COMMENT 'newest name of the repository',
     head_sha       String COMMENT 'commit',
     runs           UInt64 COMMENT 'number of its runs',
+    reruns         UInt64 COMMENT 'number of its runs with more than one attempt',
     conclusion     String COMMENT 'the first of these that a run has: failure, cancelled, unfinished, success, skipped',
     succeeded      Nullable(Bool) COMMENT 'true for success, false for failure; otherwise NULL',
-    checked_at     DateTime64(3, 'UTC') COMMENT 'the last start or end of a run',
+    checked_at     DateTime64(3, 'UTC') COMMENT 'when its first run was requested',
     run_seconds    Nullable(Int64) COMMENT 'time of the longest run; NULL while a run has not ended',
     queued_seconds Nullable(Int64) COMMENT 'the longest queue time of a run; NULL if none is known',
     run_id         UInt64 COMMENT 'the longest run with that conclusion, as in v_workflow_runs'
@@ -18,9 +19,10 @@ CREATE VIEW ${database}.v_commit_checks
 SELECT
     org, source, repo_id, repo_name, head_sha,
     count() AS runs,
+    countIf(last.attempts > 1) AS reruns,
     ['failure', 'cancelled', 'unfinished', 'success', 'skipped'][min(last.outcome)] AS conclusion,
     multiIf(conclusion = 'success', true, conclusion = 'failure', false, NULL) AS succeeded,
-    max(last.at) AS checked_at,
+    min(last.at) AS checked_at,
     if(count(last.seconds) = runs, max(last.seconds), NULL) AS run_seconds,
     max(last.queued) AS queued_seconds,
     argMin(last.run_id, (last.outcome, -ifNull(last.seconds, 0), last.run_id)) AS run_id
@@ -28,17 +30,17 @@ FROM
 (
     SELECT
         org, source, repo_id, repo_name, head_sha, run_id,
-        -- A run that waits for an approval is unfinished.
-        argMax(transform(ifNull(toString(conclusion), ''),
+        max(attempt) AS attempts,
+        -- A run that waits for an approval is unfinished. But a pipeline of GitLab at a manual job has passed its tests.
+        argMax(transform(if(source = 'gitlab' AND conclusion = 'action_required', 'success', ifNull(toString(conclusion), '')),
             ['failure', 'timed_out', 'startup_failure', 'cancelled', 'stale', 'success', 'neutral', 'skipped'],
             [1, 1, 1, 2, 2, 4, 4, 5], 3), attempt) AS outcome,
-        max(ifNull(finished_at, started_at)) AS at,
-        -- argMax would skip a NULL, and return the time of an earlier attempt.
-        nullIf(argMax(ifNull(run_seconds, -1), attempt), -1) AS seconds,
-        nullIf(argMax(ifNull(queued_seconds, -1), attempt), -1) AS queued
+        min(started_at) AS at,
+        if(argMax(run_seconds IS NULL, attempt), NULL, max(run_seconds)) AS seconds,
+        max(queued_seconds) AS queued
     FROM ${database}.fact_workflow_runs FINAL
-    -- Gitea calls a push to a pull request pull_request_sync.
-    WHERE event IN ('push', 'pull_request', 'pull_request_target', 'pull_request_sync', 'merge_group') AND head_sha <> ''
+    -- Gitea calls a push to a pull request pull_request_sync. GitLab calls the checks of another CI server external.
+    WHERE event IN ('push', 'pull_request', 'pull_request_target', 'pull_request_sync', 'merge_group', 'external') AND head_sha <> ''
     GROUP BY org, source, repo_id, repo_name, head_sha, run_id
 ) AS last
 GROUP BY org, source, repo_id, repo_name, head_sha;

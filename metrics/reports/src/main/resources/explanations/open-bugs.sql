@@ -8,13 +8,13 @@ SELECT
     issue_key AS object,
     title,
     toNullable(toFloat64(dateDiff('second', created_at, now64(3)))) AS value,
-    true AS counted,
-    '' AS why_not,
+    ifNull(v_issues.why_not, '') IN ('', 'holds other issues') AS counted,
+    if(counted, '', assumeNotNull(v_issues.why_not)) AS why_not,
     concat('issue:', issue_key) AS link,
     url,
     concat('issue:', toString(id)) AS entity_id
 FROM v_issues
-WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND v_issues.why_not IS NULL
+WHERE org = {org:String} AND resolved_at IS NULL AND is_bug
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

@@ -22,7 +22,8 @@ export function headlineViews({ columns, rows, running }, link) {
         element(
           "span",
           { class: "label", title: columns[3].label },
-          `Previous period: ${previous.text}`,
+          "Previous period: ",
+          element("span", { class: "previous" }, previous.text),
         ),
       findingView(verdict, explain),
       sparkline(trend.value.slice(start), running),

@@ -1,7 +1,7 @@
 -- title: Open bugs
 -- order: 550
 -- chart: table
--- about: Today's state by priority, whatever the time range. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog. Sub-tasks, epics and archived repositories are left out.
+-- about: Today's state by priority, whatever the time range. An issue is a bug if its type or a label is "bug", or is listed under issues.bugs in the catalog. Sub-tasks and archived repositories are left out.
 -- explains: open-bugs
 SELECT
     ifNull(priority, 'none') AS bug_priority,
@@ -11,7 +11,7 @@ SELECT
     quantileExactInclusive(0.5)(dateDiff('second', created_at, now64(3))) AS median_age_seconds,
     max(dateDiff('second', created_at, now64(3))) AS oldest_age_seconds
 FROM v_issues
-WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND why_not IS NULL
+WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND ifNull(why_not, '') IN ('', 'holds other issues')
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

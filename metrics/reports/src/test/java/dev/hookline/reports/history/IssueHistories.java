@@ -123,14 +123,16 @@ final class IssueHistories {
           h.expectExplanation("time-in-status", "value, why_not", "- start not seen");
         });
     histories.add(
-        "open bugs sort by urgency",
+        "open bugs sort by urgency, and a bug with sub-issues is one of them",
         h -> {
           JiraProject jira = h.company.jiraProject("SHOP");
           for (String priority :
               List.of("P2", "Low", "Medium", "Medium", "P1", "Highest", "High")) {
             jira.issue(h.ada, at("2 09:00"), "Bug", priority);
           }
-          h.shop.issue(h.ada, at("2 09:00"), "Bug");
+          SimulatedIssue parent = h.shop.issue(h.ada, at("2 09:00"), "Bug");
+          String url = "\"html_url\":\"" + parent.url() + "\"";
+          h.replace(url, url + ",\"sub_issues_summary\":{\"total\":1}");
           h.expectPanel(
               "open-bugs",
               "groupArray(bug_priority)",

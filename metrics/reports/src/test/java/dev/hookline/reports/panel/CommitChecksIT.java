@@ -45,7 +45,7 @@ class CommitChecksIT {
                 Sql.of(
                     "SELECT toString((head_sha, succeeded, run_seconds, run_id)) FROM v_commit_checks")))
         .containsExactlyInAnyOrder(
-            "('passed again',true,600,1)",
+            "('passed again',true,900,1)",
             "('runs again',NULL,NULL,2)",
             "('failed',false,70,3)",
             "('hung',NULL,21600,6)",
@@ -60,6 +60,7 @@ class CommitChecksIT {
         new PanelReader(client, PeopleVisibility.HIDDEN)
             .panel(Panels.all().get("ci-summary"), PanelsIT.filter("acme"));
 
-    assertThat(tiles.rows().get(1).get(2).text()).isEqualTo("2 of 3 commits; 1 more cancelled");
+    assertThat(tiles.rows().get(1).get(2).text())
+        .isEqualTo("2 of 3 commits, 1 after a re-run; 1 more cancelled");
   }
 }
