@@ -11,12 +11,17 @@ SELECT
     conclusion, succeeded, run_seconds, queued_seconds
 FROM
 (
-    SELECT source, repo_id, run_id, attempt, workflow, branch, url FROM ${database}.v_workflow_runs WHERE org = {org:String}
+    SELECT source, repo_id, run_id, attempt, workflow, branch, url FROM ${database}.v_workflow_runs
+    WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')}
 ) AS attempts
 JOIN
 (
     SELECT * FROM ${database}.v_commit_checks
     WHERE org = {org:String} AND checked_at >= {from:DateTime64(3, 'UTC')} AND checked_at < {to:DateTime64(3, 'UTC')}
+        -- This keeps the view from grouping all history.
+        AND head_sha IN (
+            SELECT head_sha FROM ${database}.fact_workflow_runs
+            WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')})
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR (source, repo_id) IN (
             SELECT source, repo_id FROM ${database}.v_services WHERE org = {org:String} AND service = {service:String}))

@@ -16,6 +16,12 @@ SELECT
     ('Queue time', 'queue-time', 'commit', quantileExactInclusive(0.5)(wait_seconds), count(wait_seconds)) AS median_queue_seconds
 FROM v_commit_checks
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
+    -- This keeps the view from grouping all history. The oldest commits show whether the previous period is covered.
+    AND head_sha IN (
+        SELECT head_sha FROM v_workflow_runs
+        WHERE org = {org:String} AND started_at >= {before:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')}
+        UNION ALL
+        SELECT argMin(head_sha, started_at) FROM v_workflow_runs WHERE org = {org:String} GROUP BY repo_id, event)
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))

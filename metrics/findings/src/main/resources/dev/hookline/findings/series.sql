@@ -51,6 +51,7 @@ FROM
             source, repo_id, min(checked_at) AS at,
             [('RUN_TIME', toInt64(medianExact(run_seconds))), ('QUEUE_TIME', toInt64(medianExact(queued_seconds)))] AS measures
         FROM v_commit_checks WHERE org = {org:String} AND conclusion = 'success' AND checked_at >= {from:DateTime64(3, 'UTC')}
+            AND head_sha IN (SELECT head_sha FROM fact_workflow_runs WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')})
         GROUP BY source, repo_id, toMonday(checked_at, {tz:String})
     ) AS runs
     JOIN (SELECT source, repo_id, groupArray(service) AS services FROM v_services WHERE org = {org:String} GROUP BY ALL)
