@@ -52,7 +52,10 @@ final class TableRules {
       return List.of(
           "its engine is "
               + table.engine()
-              + ", which has no deduplication window: use an engine of the MergeTree family. Instead of a Distributed table, write to the local table of a shard");
+              + ", which has no deduplication window: "
+              + (table.engine().equals("Distributed")
+                  ? "write to the local table of a shard"
+                  : "use an engine of the MergeTree family"));
     }
     checkColumns();
     checkPartitionKey();
