@@ -284,7 +284,7 @@ class ReadingViewsIT {
                   .get(0)
                   .matches(
                       "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs|silent_clones"
-                          + "|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
+                          + "|explained_checks|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
     }
   }
 }
