@@ -11,7 +11,8 @@ SELECT
     multiIf(after_gap, 'new, after a gap', continuous, 'new', ifNull(formatDateTime(since, 'since %F %R UTC'), 'all')) AS records,
     greatest(offsets, toInt64(accepted)) AS events_compared,
     rows AS stored,
-    greatest(events_compared - rows - rejected - lost, 0) AS duplicates_dropped,
+    -- Before an audit has settled, the remainder may still wait in Kafka.
+    if(settled, greatest(events_compared - rows - rejected - lost, 0), NULL) AS duplicates_dropped,
     rejected,
     lost,
     duplicates AS stored_twice,

@@ -225,14 +225,17 @@ class PanelsIT {
   void theColumnsOfAnAuditAddUp() {
     client.text(
         """
-        INSERT INTO audits (audited_at, accepted, rows, rejected, lost, report)
-        SELECT '2026-02-10', 696, 559, 7, 1, '{"from_offsets": {"0": 100, "1": 0}, "to_offsets": {"0": 500, "1": 300}}'
+        INSERT INTO audits (audited_at, accepted, rows, rejected, lost, settled, report)
+        SELECT toDateTime('2026-02-10') + number, 696, 559, 7, 1, number, '{"from_offsets": {"0": 100, "1": 0}, "to_offsets": {"0": 500, "1": 300}}'
+        FROM numbers(2)
         """,
         "TSV");
 
     Map<String, Cell> audit = rows("audits", filter("acme")).get(0);
     assertThat(texts(audit, "events_compared", "stored", "duplicates_dropped", "rejected", "lost"))
         .containsExactly("700", "559", "133", "7", "1");
+    assertThat(texts(rows("audits", filter("acme")).get(1), "result", "duplicates_dropped"))
+        .containsExactly("not settled", "–");
   }
 
   @Test
