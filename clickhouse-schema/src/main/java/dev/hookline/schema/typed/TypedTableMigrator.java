@@ -33,7 +33,8 @@ public record TypedTableMigrator(ClickHouseClient client, String cluster, Consum
           INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
           INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time) ORDER BY (org, event_type, payload_time, event_id)
-      SETTINGS enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456
+      SETTINGS enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
+          merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0
       COMMENT %s""";
 
   private static final String CREATE_VIEW =
