@@ -106,7 +106,8 @@ execution:
   checkpointing:
     # start-jobmanager sets the checkpoint directories at each start
     incremental: true
-    interval: 1 s
+    # An event waits for half of it on average. Each checkpoint costs an insert for each table with new rows.
+    interval: 1500 ms
     min-pause: 500 ms
     # above the time that a sink may spend on writing what a checkpoint holds
     timeout: 120 s
