@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.api.ApiConfig;
@@ -44,9 +45,6 @@ import java.util.stream.Stream;
  */
 public final class Worker implements AutoCloseable {
 
-  /** A round without new objects is one query of ClickHouse's metadata. */
-  private static final Duration FACTS_INTERVAL = Duration.ofSeconds(1);
-
   /** Without work, this task sends no query. */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
 
@@ -77,7 +75,10 @@ public final class Worker implements AutoCloseable {
     server = new WorkerRoutes(this::tasks, facts, report, backup, lag).createServer(config);
     HttpServers.start(server, "listen");
     if (facts.isPresent()) {
-      start("facts", () -> facts.get()::update, FACTS_INTERVAL);
+      start(
+          "facts",
+          () -> new FactsTask(facts.get()::update, Sleeper.SYSTEM),
+          FactsTask.POLL_INTERVAL);
       start("large-facts", () -> new LargeFactsTask(facts.get()), LARGE_FACTS_INTERVAL);
       start(
           "findings", () -> new FindingStore(config.requireWriter())::updateDue, FINDINGS_INTERVAL);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -92,6 +93,11 @@ final class Backlog {
   synchronized void addAll(List<Task> tasks, Set<Scope> regroupedScopes) {
     tasks.forEach(this::add);
     regrouped.addAll(regroupedScopes);
+  }
+
+  synchronized void removeIf(Predicate<Scope> condition) {
+    waiting.keySet().removeIf(condition);
+    regrouped.removeIf(condition);
   }
 
   /** Asks for a check of a scope that was updated in memory, unless a check is planned. */

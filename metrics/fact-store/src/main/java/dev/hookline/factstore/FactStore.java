@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -101,12 +102,18 @@ public final class FactStore {
    * @throws HooklineException if a scope cannot be computed
    */
   public static List<Mismatch> differences(ClickHouseClient clickHouse) {
+    return differences(clickHouse, scope -> true);
+  }
+
+  /** Like {@link #differences(ClickHouseClient)}, for the selected scopes. */
+  public static List<Mismatch> differences(ClickHouseClient clickHouse, Predicate<Scope> selected) {
     FactStore store = new FactStore(clickHouse);
     store.poll();
     List<Mismatch> mismatches = new ArrayList<>();
     Map<Scope, String> errors = new HashMap<>();
     for (Organisation organisation : store.organisations.values()) {
       organisation.plan(store.position.time());
+      organisation.backlog.removeIf(selected.negate());
       for (boolean large : List.of(false, true)) {
         Stream.generate(() -> organisation.backlog.take(large))
             .takeWhile(batch -> !batch.isEmpty())
@@ -143,10 +150,13 @@ public final class FactStore {
   /**
    * Looks for inserts, updates the small scopes, and publishes the progress. Organisations take
    * turns, with one batch each. It looks for inserts again while batches remain.
+   *
+   * @return whether objects were inserted since the last call
    */
-  public void update() {
+  public boolean update() {
+    boolean hasNewObjects = false;
     do {
-      poll();
+      hasNewObjects |= poll();
       RuntimeException failure = null;
       for (Organisation organisation : organisations.values()) {
         try {
@@ -161,6 +171,7 @@ public final class FactStore {
         throw failure;
       }
     } while (organisations.values().stream().anyMatch(org -> org.backlog.hasSmallBatch()));
+    return hasNewObjects;
   }
 
   /** Updates one large scope or some failed scopes of each organisation, unless throttled. */
@@ -198,8 +209,8 @@ public final class FactStore {
     return Map.copyOf(errors);
   }
 
-  /** Without inserts, a poll costs one query of ClickHouse's metadata. */
-  private void poll() {
+  /** Returns whether there are new objects. Without inserts, it only queries metadata. */
+  private boolean poll() {
     Position next = log.position();
     boolean continues = next.continues(position);
     Position from = continues ? position : Position.START;
@@ -217,6 +228,7 @@ public final class FactStore {
     inserted.forEach(rows -> organisation(rows.org()).add(rows));
     withNewCatalog.forEach(org -> organisation(org).addCatalog());
     position = next;
+    return !inserted.isEmpty();
   }
 
   private Organisation organisation(String org) {
