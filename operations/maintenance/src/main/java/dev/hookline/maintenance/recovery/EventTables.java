@@ -1,11 +1,13 @@
 package dev.hookline.maintenance.recovery;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.ObjectTable;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
 record EventTables(ClickHouseClient writer) {
@@ -32,6 +34,16 @@ record EventTables(ClickHouseClient writer) {
   private static final String IS_ORPHAN =
       "sipHash64(org, source, event_id) NOT IN (SELECT sipHash64(org, source, event_id) FROM %s.normalized_events)";
 
+  private static final String ORPHANS =
+      """
+      SELECT table, groupUniqArray(%d)(hex(sipHash64(org, source, event_id))) AS events
+      FROM (%s) WHERE %s GROUP BY table""";
+
+  /** The hashes of the events must fit into one statement. */
+  private static final int MAX_LISTED_EVENTS = 3_000;
+
+  private record Orphans(String table, List<String> events) {}
+
   /** Merges the partitions that hold an event twice, and returns how many rows that removed. */
   long removeDuplicates() {
     record Partition(String id, long duplicates) {}
@@ -47,11 +59,21 @@ record EventTables(ClickHouseClient writer) {
    */
   void removeOrphanedObjects() {
     String isOrphan = IS_ORPHAN.formatted(writer.database());
-    for (ObjectTable table : ObjectTable.all(writer).values()) {
-      String any = "SELECT 1 FROM %s WHERE %s LIMIT 1".formatted(table.name(), isOrphan);
-      if (!writer.text(any, "TSV").isBlank()) {
-        Replicas.delete(writer, table.name(), isOrphan);
-      }
+    String allObjects =
+        ObjectTable.all(writer).values().stream()
+            .map(
+                table ->
+                    "SELECT '%1$s' AS table, org, source, event_id FROM %1$s"
+                        .formatted(table.name()))
+            .collect(Collectors.joining(" UNION ALL "));
+    Sql query = Sql.of(ORPHANS.formatted(MAX_LISTED_EVENTS + 1, allObjects, isOrphan));
+    for (Orphans orphans : writer.list(query, Orphans.class)) {
+      // A list saves the deletion another scan of all events.
+      String isListed = "hex(sipHash64(org, source, event_id)) IN " + Literals.of(orphans.events());
+      Replicas.delete(
+          writer,
+          orphans.table(),
+          orphans.events().size() <= MAX_LISTED_EVENTS ? isListed : isOrphan);
     }
   }
 

@@ -65,10 +65,14 @@ class RecoveredTablesIT {
     lines(
         "INSERT INTO tags (org, source, event_id, name) VALUES ('acme', 'github', 'old/0/0', 'v1'),"
             + " ('acme', 'github', 'old/0/1', 'v2'), ('globex', 'github', 'old/0/0', 'v3')");
+    // These are too many to be listed in the deletion.
+    lines(
+        "INSERT INTO accounts (org, source, event_id, account_id) SELECT 'acme', 'github', concat('old/0/', number), number FROM numbers(4000)");
 
     new EventTables(writer).removeOrphanedObjects();
 
     assertThat(lines("SELECT name FROM tags")).containsExactly("v1");
+    assertThat(lines("SELECT account_id FROM accounts")).containsExactly("0");
   }
 
   @Test
