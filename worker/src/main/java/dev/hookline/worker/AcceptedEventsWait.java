@@ -25,7 +25,7 @@ record AcceptedEventsWait(WorkerConfig config, Optional<OutboxDatabase> outbox) 
     try (WebhookLog log = WebhookLog.failingFast(config.kafka())) {
       JobProgress job = JobProgress.of(log, new FlinkClient(config.flink()));
       CatchUp catchUp = new CatchUp(job, log.now(), Sleeper.SYSTEM);
-      if (!catchUp.await(CATCH_UP_TIMEOUT)) {
+      if (!catchUp.await(CATCH_UP_TIMEOUT, step -> {})) {
         throw HooklineException.error("the job is behind, " + catchUp.reason());
       }
     }

@@ -24,7 +24,8 @@ final class FactsAgree {
       ClickHouseClient clickHouse, Duration timeout, Consumer<String> progress) {
     FactProgress facts = new FactProgress(clickHouse);
     Instant now = facts.read().now();
-    FactProgress.Reading factStatus = facts.await(FactProgress.ALL, now, timeout, Sleeper.SYSTEM);
+    FactProgress.Reading factStatus =
+        facts.await(FactProgress.ALL, now, timeout, Sleeper.SYSTEM, step -> {});
     if (!factStatus.includes(now)) {
       return List.of(new Violation(DrainedInTime.NAME, "facts", factStatus.describe()));
     }

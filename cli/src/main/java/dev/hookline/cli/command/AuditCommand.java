@@ -35,7 +35,7 @@ public final class AuditCommand extends JsonCommand {
       names = "--wait",
       paramLabel = "SECONDS",
       description =
-          "How long to wait for the job, and for the worker, to catch up. Default: ${DEFAULT-VALUE}.")
+          "How long all waits for the job and the worker may take together. Default: ${DEFAULT-VALUE}.")
   private long wait = 120;
 
   @Option(

@@ -13,6 +13,9 @@ public final class AuditText {
   private static final Set<String> RECOVERABLE =
       Set.of("lost", "aggregate_difference", "physical_duplicates", "view_difference");
 
+  /** An audit that has not settled has not compared the facts. */
+  private static final Set<String> OF_FACTS = Set.of("fact_difference", "unverified_scopes");
+
   private AuditText() {}
 
   /** Returns a line for each count, then the examples, then the verdict. */
@@ -21,18 +24,22 @@ public final class AuditText {
     List<String> failed = report.failedFields();
     for (Map.Entry<String, JsonNode> field : report.toJson().properties()) {
       if (field.getValue().isNumber() || field.getValue().isBoolean()) {
+        boolean isChecked = report.settled() || !OF_FACTS.contains(field.getKey());
         lines.add(
             String.format(
                 "  %-20s %10s%s",
                 field.getKey(),
-                field.getValue().asText(),
+                isChecked ? field.getValue().asText() : "unchecked",
                 failed.contains(field.getKey()) ? "  <- must be 0" : ""));
       }
     }
     for (AuditReport.Example example : report.examples()) {
       lines.add("  " + example.field() + ": " + example.detail());
     }
-    if (failed.stream().anyMatch(RECOVERABLE::contains)) {
+    if (!report.settled()) {
+      lines.add(
+          "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
+    } else if (failed.stream().anyMatch(RECOVERABLE::contains)) {
       lines.add("  to correct it, run 'hookline recover'");
     }
     lines.add(verdict(report, failed));

@@ -47,10 +47,8 @@ final class FactsWait {
             .filter(worker -> Health.ofHttp(worker, "/livez").state() != Health.State.DOWN)
             .isPresent();
     if (hasWorker) {
-      try (Progress progress = terminal.progress("waiting")) {
-        progress.setStep(
-            "for the worker to update the facts, at most " + timeout.toMinutes() + " min");
-        reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM);
+      try (Progress progress = terminal.progress("for at most " + timeout.toMinutes() + " min")) {
+        reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM, progress::setStep);
       }
     }
     if (reading.includes(changedAt)) {

@@ -160,10 +160,11 @@ public final class ImportCommand extends JsonCommand {
         }
       }
     }
-    try (Progress progress = terminal.progress("waiting")) {
-      progress.setStep("for the job to write the accepted events");
+    try (Progress progress = terminal.progress("import")) {
       Optional<String> behind =
-          JobBarrier.of(installation.connections(), CATCH_UP_TIMEOUT, Sleeper.SYSTEM).await();
+          JobBarrier.of(
+                  installation.connections(), CATCH_UP_TIMEOUT, Sleeper.SYSTEM, progress::setStep)
+              .await();
       if (behind.isPresent()) {
         throw HooklineException.error(
             "the job is behind, " + behind.get() + "; run 'hookline status'");

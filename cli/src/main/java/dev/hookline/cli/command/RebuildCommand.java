@@ -43,11 +43,15 @@ public final class RebuildCommand extends JsonCommand {
     }
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
-    JobBarrier job =
-        JobBarrier.of(installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM);
     RebuildResult result;
     try (Progress progress = terminal.progress("rebuild");
         Erasures erasures = installation.erasures()) {
+      JobBarrier job =
+          JobBarrier.of(
+              installation.connections(),
+              Duration.ofSeconds(wait),
+              Sleeper.SYSTEM,
+              progress::setStep);
       result = Rebuild.run(installation.requireWriter(), job, progress::setStep);
       erasures.sweepNew(progress::setStep);
     }

@@ -101,7 +101,7 @@ public final class RecoverCommand extends JsonCommand {
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
                   progress::setStep)
-              .run(restore);
+              .run(restore, terminal::print);
       new OwnTables(installation.requireWriter(), terminal::log).refresh();
       installation.applyOwnTables(terminal::log);
     } catch (HooklineException e) {

@@ -16,7 +16,7 @@ class AuditTextTest {
 
   @Test
   void duplicatesFailAndSuggestARecovery() {
-    List<String> lines = AuditText.of(report(0, 4, 2));
+    List<String> lines = AuditText.of(report(true, 0, 4, 2));
     assertThat(lines)
         .anyMatch(line -> line.matches(" *physical_duplicates +4 +<- must be 0"))
         .anyMatch(line -> line.matches(" *view_difference +2 +<- must be 0"))
@@ -26,28 +26,34 @@ class AuditTextTest {
 
   @Test
   void aPassedAuditSuggestsNothing() {
-    List<String> lines = AuditText.of(report(0, 0, 0));
+    List<String> lines = AuditText.of(report(true, 0, 0, 0));
     assertThat(lines).noneMatch(line -> line.contains(HINT));
     assertThat(last(lines)).endsWith("counted exactly once");
+  }
+
+  @Test
+  void anUnsettledAuditShowsNoZeroForTheFactsAndSuggestsNoRecovery() {
+    List<String> lines = AuditText.of(report(false, 3, 0, 0));
+
+    assertThat(lines)
+        .anyMatch(line -> line.matches(" *fact_difference +unchecked"))
+        .noneMatch(line -> line.contains(HINT));
+    assertThat(last(lines)).isEqualTo("audit failed: not settled, lost");
   }
 
   private static String last(List<String> lines) {
     return lines.get(lines.size() - 1);
   }
 
-  private static AuditReport report(long lost, long duplicates, long differing) {
-    return report(lost, duplicates, new AuditReport.Views(8, differing, 0));
-  }
-
-  private static AuditReport report(long lost, long duplicates, AuditReport.Views views) {
+  private static AuditReport report(boolean settled, long lost, long duplicates, long differing) {
     return new AuditReport(
-        true,
+        settled,
         Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
         AuditReport.Coverage.NONE,
         new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
-        views,
+        new AuditReport.Views(8, differing, 0),
         new AuditReport.Objects(0, 0, 0),
         new AuditReport.Facts(0, 0),
         List.of());

@@ -41,7 +41,8 @@ class StaysErasedIT extends ImportingInstallation {
               () -> {
                 installation.backups().restore(backup, step -> {});
                 assertThat(tablesWithTheName()).contains("normalized_events");
-              });
+              },
+              milestone -> {});
     }
 
     assertThat(tablesWithTheName()).isEmpty();

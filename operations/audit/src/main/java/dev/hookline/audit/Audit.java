@@ -73,7 +73,7 @@ public final class Audit {
    * @param connections what to audit; a read-only ClickHouse user is enough
    * @param since limits the audit to records from this time on, and to the aggregates that these
    *     records changed; empty for a full audit
-   * @param timeout how long to wait for the job to write all rows, and for the worker's facts
+   * @param timeout how long all waits for the job and for the worker may take together
    * @param progress receives the current step, from two threads
    */
   public Audit(
@@ -156,8 +156,9 @@ public final class Audit {
             sleeper,
             FIRING_AND_FLUSH,
             progress);
-    boolean settled = waiter.await(offsets, timeout);
-    FactComparison factComparison = new FactComparison(clickHouse, timeout, sleeper);
+    WaitBudget waits = new WaitBudget(timeout, sleeper);
+    boolean settled = waits.spend(remaining -> waiter.await(offsets, remaining));
+    FactComparison factComparison = new FactComparison(clickHouse, waits, sleeper, progress);
     Instant settledAt = factComparison.now();
     Recounts recounts = new Recounts(clickHouse, () -> hasGrown(log, offsets), progress);
     progress.accept(RECOUNTING);
@@ -170,16 +171,16 @@ public final class Audit {
         new ObjectComparison(clickHouse, Optional.of(offsets), since.isPresent(), progress)) {
       compared.readTables();
       if (settled && since.isEmpty() && hasGrown(log, offsets)) {
-        progress.accept("waiting for the events of the newest objects");
-        unsettled = JobBarrier.of(connections, timeout, sleeper).await();
+        // The newest objects do not have their events yet.
+        unsettled =
+            waits.spend(
+                remaining -> JobBarrier.of(connections, remaining, sleeper, progress).await());
       }
       objects = compared.compare();
     }
 
-    progress.accept("waiting for the facts, and computing them again");
     FactComparison.Result facts =
         unsettled.isEmpty() ? factComparison.run(settledAt) : FactComparison.Result.NONE;
-    unsettled = unsettled.or(facts::unsettled);
 
     AuditComparison comparison = records.get();
     progress.accept("comparing rows");
@@ -189,7 +190,11 @@ public final class Audit {
         findings.physicalDuplicates() == 0 ? List.of() : physicalDuplicates(queries);
 
     List<AuditReport.Example> examples = new ArrayList<>();
-    unsettled.ifPresent(reason -> examples.add(new AuditReport.Example("settled", reason)));
+    unsettled.ifPresent(
+        reason -> examples.addAll(timedOut(reason, "all other counts are preliminary")));
+    facts
+        .unsettled()
+        .ifPresent(reason -> examples.addAll(timedOut(reason, "all other counts are final")));
     if (findings.accepted() == 0) {
       examples.add(nothingCompared());
     }
@@ -197,7 +202,7 @@ public final class Audit {
     examples.addAll(physicalDuplicates);
     examples.addAll(Examples.of(hours, view, objects, facts));
     return new AuditReport(
-        unsettled.isEmpty(),
+        unsettled.isEmpty() && facts.unsettled().isEmpty(),
         since,
         offsets,
         coverage(startedAt, offsets),
@@ -207,6 +212,13 @@ public final class Audit {
         AuditReport.Objects.of(objects),
         facts.facts(),
         examples);
+  }
+
+  private List<AuditReport.Example> timedOut(String reason, String otherCounts) {
+    return List.of(
+        new AuditReport.Example(
+            "settled", "timed out after " + timeout.toSeconds() + " s, " + reason),
+        new AuditReport.Example("settled", "the facts were not checked, and " + otherCounts));
   }
 
   /** With --since, older records must be covered by earlier audits. */

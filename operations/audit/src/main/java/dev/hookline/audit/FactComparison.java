@@ -9,9 +9,7 @@ import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.FactStore.Mismatch;
 import dev.hookline.factstore.Scope;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -45,35 +45,44 @@ final class FactComparison {
   }
 
   private final ClickHouseClient clickHouse;
-  private final Supplier<List<Mismatch>> differences;
-  private final FactProgress progress;
-  private final Duration timeout;
+  private final Function<Predicate<Scope>, List<Mismatch>> differences;
+  private final FactProgress facts;
+  private final WaitBudget waits;
   private final Sleeper sleeper;
+  private final Consumer<String> progress;
 
-  FactComparison(ClickHouseClient clickHouse, Duration timeout, Sleeper sleeper) {
-    this(clickHouse, () -> FactStore.differences(clickHouse), timeout, sleeper);
+  FactComparison(
+      ClickHouseClient clickHouse, WaitBudget waits, Sleeper sleeper, Consumer<String> progress) {
+    this(
+        clickHouse,
+        selected -> FactStore.differences(clickHouse, selected),
+        waits,
+        sleeper,
+        progress);
   }
 
-  /** Compares the scopes that {@code differences} computes. */
+  /** Compares the scopes that {@code differences} computes, as far as its argument selects them. */
   FactComparison(
       ClickHouseClient clickHouse,
-      Supplier<List<Mismatch>> differences,
-      Duration timeout,
-      Sleeper sleeper) {
+      Function<Predicate<Scope>, List<Mismatch>> differences,
+      WaitBudget waits,
+      Sleeper sleeper,
+      Consumer<String> progress) {
     this.clickHouse = clickHouse;
     this.differences = differences;
-    this.progress = new FactProgress(clickHouse);
-    this.timeout = timeout;
+    this.facts = new FactProgress(clickHouse);
+    this.waits = waits;
     this.sleeper = sleeper;
+    this.progress = progress;
   }
 
   /** Returns ClickHouse's time. */
   Instant now() {
-    return progress.read().now();
+    return facts.read().now();
   }
 
   /** Waits until the facts include the objects that were inserted up to this time, and compares. */
-  Result run(Instant time) {
+  Result run(Instant time) throws InterruptedException {
     Optional<Result> behind = await(time);
     if (behind.isPresent()) {
       return behind.get();
@@ -81,17 +90,15 @@ final class FactComparison {
     List<Mismatch> mismatches = List.of();
     Set<Scope> rewritten = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
-      Set<Scope> suspects = scopes(mismatches);
+      progress.accept("computing the facts again");
+      Predicate<Scope> selected = round == 0 ? scope -> true : scopes(mismatches)::contains;
       Map<Scope, String> versionsBefore = versions();
       try {
-        mismatches = new ArrayList<>(differences.get());
+        mismatches = differences.apply(selected);
       } catch (ClickHouseException e) {
         throw e;
       } catch (HooklineException e) {
         return new Result(new AuditReport.Facts(1, 0), List.of(e.getMessage()), Optional.empty());
-      }
-      if (round > 0) {
-        mismatches.removeIf(mismatch -> !suspects.contains(mismatch.scope()));
       }
       if (mismatches.isEmpty()) {
         return Result.NONE;
@@ -130,12 +137,13 @@ final class FactComparison {
   }
 
   /** Waits until the facts include this time. Returns empty on success, and a result on timeout. */
-  private Optional<Result> await(Instant time) {
-    FactProgress.Reading reading = progress.await(FactProgress.ALL, time, timeout, sleeper);
+  private Optional<Result> await(Instant time) throws InterruptedException {
+    FactProgress.Reading reading =
+        waits.spend(timeout -> facts.await(FactProgress.ALL, time, timeout, sleeper, progress));
     if (reading.includes(time)) {
       return Optional.empty();
     }
-    String reason = "waiting for the facts. " + reading.describe() + " " + FactProgress.ADVICE;
+    String reason = reading.waitingFor() + ". " + FactProgress.ADVICE;
     return Optional.of(new Result(Result.NONE.facts(), List.of(), Optional.of(reason)));
   }
 

@@ -39,8 +39,11 @@ final class IncrementalAudit {
   private static final int MAX_SCOPES = 5;
   private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
 
-  /** Short, because after a restore the facts are behind, and lost events must be reported. */
-  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(10);
+  /**
+   * For two paced updates of the worker. It is short, because after a restore the facts are behind,
+   * and lost events must be reported.
+   */
+  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(20);
 
   private final Connections connections;
   private final ClickHouseClient clickHouse;
@@ -108,7 +111,12 @@ final class IncrementalAudit {
     }
     List<Scope> scopes = selectScopes(rotation);
     FactComparison comparison =
-        new FactComparison(clickHouse, () -> store.differences(scopes), FACTS_TIMEOUT, sleeper);
+        new FactComparison(
+            clickHouse,
+            selected -> store.differences(scopes.stream().filter(selected).toList()),
+            new WaitBudget(FACTS_TIMEOUT, sleeper),
+            sleeper,
+            step -> {});
     Instant startedAt = comparison.now();
     JobWaiter waiter =
         new JobWaiter(

@@ -73,8 +73,8 @@ public final class JobWaiter {
 
   private boolean hasFired(CatchUp catchUp) {
     if (!catchUp.poll()) {
-      progress.accept("waiting for " + catchUp.waitingFor());
       reason = catchUp.reason();
+      progress.accept(reason);
       return false;
     }
     reason = "waiting for the hourly windows to fire";

@@ -216,11 +216,11 @@ class AuditIT extends AuditedLog {
     assertThat(report.passed()).isFalse();
     assertThat(report.settled()).isFalse();
     assertThat(report.failedFields()).isEmpty();
-    assertThat(report.examples().get(0))
-        .isEqualTo(
-            new AuditReport.Example(
-                "settled",
-                "waiting for the job to read Kafka: committed offsets by partition are {0=4 of 5}"));
+    assertThat(report.examples())
+        .extracting(AuditReport.Example::detail)
+        .startsWith(
+            "timed out after 2 s, waiting for the job to read Kafka: it is 1 record behind",
+            "the facts were not checked, and all other counts are preliminary");
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +62,7 @@ class FactComparisonIT {
   }
 
   @Test
-  void aWrongAMissingAndASurplusFactAreFound() {
+  void aWrongAMissingAndASurplusFactAreFound() throws Exception {
     String copy =
         "INSERT INTO fact_deployments SELECT * REPLACE (%s, version + 1 AS version)"
             + " FROM (SELECT * FROM fact_deployments FINAL ORDER BY row_id %s LIMIT 1)";
@@ -78,7 +79,7 @@ class FactComparisonIT {
   }
 
   @Test
-  void eventsThatArriveAfterEachUpdateAreNoFinding() {
+  void eventsThatArriveAfterEachUpdateAreNoFinding() throws Exception {
     FactComparison.Result result =
         compare(
             () -> {
@@ -91,9 +92,26 @@ class FactComparisonIT {
   }
 
   @Test
-  void withoutAWorkerItDoesNotSettle() {
+  void withoutAWorkerItDoesNotSettle() throws Exception {
     assertThat(compare(() -> {}).unsettled().orElseThrow())
-        .contains("The metrics are current until 20", FactProgress.ADVICE);
+        .contains("waiting for the facts, which are ", " s behind", FactProgress.ADVICE);
+  }
+
+  /** Each of the three waits takes 3 s, and would fit the timeout alone. */
+  @Test
+  void allWaitsShareOneDeadline() throws Exception {
+    AtomicInteger polls = new AtomicInteger();
+    FactComparison.Result result =
+        compare(
+            () -> {
+              if (polls.incrementAndGet() % 6 == 0) {
+                FactStore.updateAll(writer);
+                deploy();
+              }
+            });
+
+    assertThat(result.unsettled()).isPresent();
+    assertThat(polls).as("two polls a second").hasValue(10);
   }
 
   @Test
@@ -108,7 +126,7 @@ class FactComparisonIT {
     assertThat(reading.of("other").failures()).isEmpty();
   }
 
-  private static FactComparison.Result compare(Runnable worker) {
+  private static FactComparison.Result compare(Runnable worker) throws InterruptedException {
     FakeSleeper clock = new FakeSleeper();
     Sleeper sleeper =
         new Sleeper() {
@@ -123,7 +141,8 @@ class FactComparisonIT {
             clock.sleep(duration);
           }
         };
-    FactComparison comparison = new FactComparison(analyst, TIMEOUT, sleeper);
+    FactComparison comparison =
+        new FactComparison(analyst, new WaitBudget(TIMEOUT, sleeper), sleeper, step -> {});
     return comparison.run(comparison.now());
   }
 

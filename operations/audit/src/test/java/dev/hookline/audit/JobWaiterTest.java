@@ -6,7 +6,9 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.progress.JobProgress;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -22,8 +24,9 @@ class JobWaiterTest {
 
   private final FakeSleeper time = new FakeSleeper();
   private final ScriptedJob job = new ScriptedJob();
+  private final List<String> steps = new ArrayList<>();
   private final JobWaiter waiter =
-      new JobWaiter(job, () -> job.counts.get(), time, PERIOD, step -> {});
+      new JobWaiter(job, () -> job.counts.get(), time, PERIOD, steps::add);
 
   @Test
   void itIsSettledAfterOffsetsTwoCheckpointsOnePeriodAndTwoEqualCounts() throws Exception {
@@ -31,6 +34,7 @@ class JobWaiterTest {
     job.checkpointsAt(0, 7).checkpointsAt(4, 8).checkpointsAt(6, 9);
     assertThat(waiter.await(OFFSETS, TIMEOUT)).isTrue();
     assertThat(time.seconds()).as("the period runs from the first of the two").isBetween(10L, 13L);
+    assertThat(steps).contains("waiting for the job to read Kafka: it is 60 records behind");
   }
 
   @Test
@@ -45,7 +49,7 @@ class JobWaiterTest {
     job.offsetAt(0, 99);
     job.checkpointsAt(0, 1).checkpointsAt(10, 50);
     assertThat(waiter.await(OFFSETS, TIMEOUT)).isFalse();
-    assertThat(waiter.reason()).contains("{0=99 of 100}");
+    assertThat(waiter.reason()).contains("it is 1 record behind");
     assertThat(time.seconds()).isEqualTo(TIMEOUT.toSeconds());
   }
 
@@ -53,7 +57,7 @@ class JobWaiterTest {
   void aGroupThatNeverCommittedIsBehind() throws Exception {
     job.checkpointsAt(0, 1).checkpointsAt(10, 50);
     assertThat(waiter.await(OFFSETS, TIMEOUT)).isFalse();
-    assertThat(waiter.reason()).contains("{0=nothing of 100}");
+    assertThat(waiter.reason()).contains("it is 100 records behind");
   }
 
   @Test

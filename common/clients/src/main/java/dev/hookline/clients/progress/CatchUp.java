@@ -6,7 +6,7 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Decides whether the job has written the records up to some offsets. The audit, the import and the
@@ -55,9 +55,20 @@ public final class CatchUp {
     }
   }
 
-  /** Polls until the job has caught up, and returns false after the timeout. */
-  public boolean await(Duration timeout) throws InterruptedException {
-    return sleeper.pollUntil(sleeper.nanoTime() + timeout.toNanos(), POLL_INTERVAL, this::poll);
+  /**
+   * Polls until the job has caught up, and returns false after the timeout.
+   *
+   * @param progress receives the {@link #reason} after each poll
+   */
+  public boolean await(Duration timeout, Consumer<String> progress) throws InterruptedException {
+    return sleeper.pollUntil(
+        sleeper.nanoTime() + timeout.toNanos(),
+        POLL_INTERVAL,
+        () -> {
+          boolean hasCaughtUp = poll();
+          progress.accept(reason());
+          return hasCaughtUp;
+        });
   }
 
   /** Names the step that the last poll was waiting for, such as {@code the job to read Kafka}. */
@@ -65,7 +76,7 @@ public final class CatchUp {
     return waitingFor;
   }
 
-  /** Describes that step with its offsets, its count or its error. */
+  /** Describes that step with how far behind the job is, or with its error. */
   public String reason() {
     return "waiting for " + waitingFor + ": " + detail;
   }
@@ -78,23 +89,18 @@ public final class CatchUp {
   private boolean hasRead() throws IOException {
     waitingFor = "the job to read Kafka";
     Map<Integer, Long> committed = job.committedOffsets();
-    Map<Integer, String> behind = new TreeMap<>();
-    offsets
-        .ranges()
-        .forEach(
-            (partition, range) -> {
-              Long next = committed.get(partition);
-              if (next == null ? range.from() < range.to() : next < range.to()) {
-                behind.put(partition, (next == null ? "nothing" : next) + " of " + range.to());
-              }
-            });
-    if (!behind.isEmpty()) {
+    long behind = 0;
+    for (Map.Entry<Integer, OffsetRanges.Range> partition : offsets.ranges().entrySet()) {
+      OffsetRanges.Range range = partition.getValue();
+      behind += Math.max(0, range.to() - committed.getOrDefault(partition.getKey(), range.from()));
+    }
+    if (behind > 0) {
       // Offsets can go back: after a restore, the group keeps its old ones until a checkpoint.
       lastCompleted = -1;
       checkpoints = 0;
-      detail = "committed offsets by partition are " + behind;
+      detail = "it is " + behind + (behind == 1 ? " record behind" : " records behind");
     }
-    return behind.isEmpty();
+    return behind == 0;
   }
 
   private boolean hasCheckpointed() throws IOException {

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads how far the worker has computed the facts. The analyst's client is enough. */
@@ -26,7 +27,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
   /** Stands for all organisations, here and in the table {@code fact_progress}. */
   public static final String ALL = "";
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAMED_ORGANISATIONS = 5;
 
   /** The second part gives a row for all organisations even if the table is empty. */
@@ -147,6 +148,13 @@ public record FactProgress(ClickHouseClient clickHouse) {
       return includes(now) ? Duration.ZERO : Duration.between(currentAt, now);
     }
 
+    /** Describes a wait for the worker, with the age of the facts. */
+    public String waitingFor() {
+      return hasFacts()
+          ? "waiting for the facts, which are " + age().toSeconds() + " s behind"
+          : "waiting for the first facts";
+    }
+
     /** Says until when the facts are current, as a sentence. */
     public String describe() {
       return hasFacts()
@@ -175,13 +183,16 @@ public record FactProgress(ClickHouseClient clickHouse) {
    * Waits until the facts include what was inserted up to this time, on ClickHouse's clock.
    *
    * @param org the organisation whose facts to wait for, or {@link #ALL}
+   * @param progress receives {@link Reading#waitingFor} at each poll
    * @return the last reading of that organisation, which does not {@link Reading#includes include}
    *     the time after a timeout
    */
-  public Reading await(String org, Instant time, Duration timeout, Sleeper sleeper) {
+  public Reading await(
+      String org, Instant time, Duration timeout, Sleeper sleeper, Consumer<String> progress) {
     long deadline = sleeper.nanoTime() + timeout.toNanos();
     Reading reading = read().of(org);
     while (!reading.includes(time) && deadline - sleeper.nanoTime() > 0) {
+      progress.accept(reading.waitingFor());
       sleeper.sleepOrFail(POLL_INTERVAL);
       reading = read().of(org);
     }

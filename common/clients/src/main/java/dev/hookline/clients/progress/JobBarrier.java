@@ -5,6 +5,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.WebhookLog;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Waits until the job has written all records that Kafka has at the time of the call. The job
@@ -16,12 +17,13 @@ public interface JobBarrier {
   /** Waits. After a timeout it returns what it was waiting for, otherwise empty. */
   Optional<String> await() throws InterruptedException;
 
-  /** Follows the job with {@link CatchUp}. */
-  static JobBarrier of(Connections connections, Duration timeout, Sleeper sleeper) {
+  /** Follows the job with {@link CatchUp}, and tells {@code progress} how far behind it is. */
+  static JobBarrier of(
+      Connections connections, Duration timeout, Sleeper sleeper, Consumer<String> progress) {
     return () -> {
       try (WebhookLog log = new WebhookLog(connections.kafka())) {
         CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), log.now(), sleeper);
-        return catchUp.await(timeout) ? Optional.empty() : Optional.of(catchUp.reason());
+        return catchUp.await(timeout, progress) ? Optional.empty() : Optional.of(catchUp.reason());
       }
     };
   }

@@ -111,7 +111,8 @@ public final class PipelineBench extends Benchmark {
   private void rebuild(double jobEventsPerSecond) throws InterruptedException {
     progress("rebuild");
     JobBarrier job =
-        JobBarrier.of(installation.connections(), Duration.ofMinutes(5), Sleeper.SYSTEM);
+        JobBarrier.of(
+            installation.connections(), Duration.ofMinutes(5), Sleeper.SYSTEM, step -> {});
     RebuildResult result = Rebuild.run(installation.requireWriter(), job, step -> {});
     if (result.corrected() != 0) {
       throw HooklineException.error("the rebuild disagrees with the job: " + result);

@@ -21,6 +21,7 @@ import dev.hookline.schema.typed.TypedTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,7 +46,8 @@ import java.util.function.Consumer;
  *
  * @param connections as for an audit
  * @param erasures the caller must close this
- * @param timeout how long the job may take to start and to read Kafka
+ * @param timeout how long the job may take to start and to read Kafka. The audit waits as long
+ *     again, but at most 10 minutes
  * @param progress receives the current step
  */
 public record Recovery(
@@ -56,7 +58,8 @@ public record Recovery(
     Duration timeout,
     Consumer<String> progress) {
 
-  private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(10);
+  /** A worker that is down must not hold up the end of a recovery for long. */
+  private static final Duration MAX_AUDIT_WAIT = Duration.ofMinutes(10);
 
   /** Some statements read all payloads. */
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
@@ -70,9 +73,12 @@ public record Recovery(
    * Runs all steps.
    *
    * @param restore runs while the job is stopped; it restores a backup, or does nothing
+   * @param milestones receives a sentence when events flow again, and one when only the audit
+   *     remains
    * @throws HooklineException if a step fails or times out; the job may then be stopped
    */
-  public RecoveryResult run(Runnable restore) throws InterruptedException {
+  public RecoveryResult run(Runnable restore, Consumer<String> milestones)
+      throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
     restore.run();
@@ -100,11 +106,13 @@ public record Recovery(
       missing = MissingSpan.find(writer, topic, log.firstTimes(), truncations, now());
       awaitJob(log, topic);
     }
+    milestones.accept(
+        "The data flows again: the job has caught up with Kafka, and stores new events.");
 
     RebuildResult rebuild =
         Rebuild.run(
             writer,
-            JobBarrier.of(connections, timeout, Sleeper.SYSTEM),
+            JobBarrier.of(connections, timeout, Sleeper.SYSTEM, progress),
             step -> progress.accept("rebuild: " + step));
     // The worker does not find restored events, because they keep their block numbers.
     progress.accept("filling the typed tables");
@@ -112,6 +120,8 @@ public record Recovery(
     // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
     // fail.
     erasures.sweep(progress);
+    milestones.accept(
+        "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
     AuditReport audit = audit();
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
@@ -150,7 +160,8 @@ public record Recovery(
     Consumer<String> steps = step -> progress.accept("audit: " + step);
     // The server ends a query of the auditor after 10 minutes.
     Connections asWriter = new Connections(connections.kafka(), connections.flink(), writer);
-    AuditReport report = new Audit(asWriter, Optional.empty(), AUDIT_TIMEOUT, steps).run();
+    Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
+    AuditReport report = new Audit(asWriter, Optional.empty(), wait, steps).run();
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);
     return report;
   }

@@ -134,7 +134,7 @@ public final class Demo {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();
     FactProgress.Reading reading =
-        facts.await(FactProgress.ALL, now, CATCH_UP_TIMEOUT, Sleeper.SYSTEM);
+        facts.await(FactProgress.ALL, now, CATCH_UP_TIMEOUT, Sleeper.SYSTEM, step -> {});
     if (!reading.includes(now)) {
       throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
     }
