@@ -174,10 +174,7 @@ class ReleaseRecorder {
   private static void restartWithoutCheckpoints(RunningStack stack) throws Exception {
     new LocalJob(stack.home).stop();
     Path config = stack.home.directory().resolve("flink/conf/config.yaml");
-    replace(
-        config,
-        "incremental: true\n    interval: 1 s\n",
-        "incremental: true\n    interval: 1000 h\n    data-inline-threshold: 0\n");
+    replace(config, "interval: 1500 ms\n", "interval: 1000 h\n    data-inline-threshold: 0\n");
     replace(config, "\n  default: 2\n", "\n  default: " + PARALLELISM + "\n");
     Files.delete(stack.home.directory().resolve("job-stopped"));
     await("the supervisor to restart the job")
