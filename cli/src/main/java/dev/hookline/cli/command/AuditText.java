@@ -36,11 +36,16 @@ public final class AuditText {
     for (AuditReport.Example example : report.examples()) {
       lines.add("  " + example.field() + ": " + example.detail());
     }
+    if (report.facts().unverifiedScopes() > 0) {
+      lines.add("  unverified_scopes: their facts were not checked, because they kept changing");
+    }
     if (!report.settled()) {
       lines.add(
           "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
-    } else if (failed.stream().anyMatch(RECOVERABLE::contains)) {
-      lines.add("  to correct it, run 'hookline recover'");
+    }
+    if (failed.stream().anyMatch(RECOVERABLE::contains)) {
+      String condition = report.settled() ? "to correct it" : "if these counts are final";
+      lines.add("  " + condition + ", run 'hookline recover'");
     }
     lines.add(verdict(report, failed));
     return lines;

@@ -47,7 +47,7 @@ final class FactsWait {
             .filter(worker -> Health.ofHttp(worker, "/livez").state() != Health.State.DOWN)
             .isPresent();
     if (hasWorker) {
-      try (Progress progress = terminal.progress("for at most " + timeout.toMinutes() + " min")) {
+      try (Progress progress = terminal.progress("metrics")) {
         reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM, progress::setStep);
       }
     }

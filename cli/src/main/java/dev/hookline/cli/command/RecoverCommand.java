@@ -67,7 +67,7 @@ public final class RecoverCommand extends JsonCommand {
       names = "--wait",
       paramLabel = "SECONDS",
       description =
-          "How long the job may take to stop, to start, and to read Kafka. Default: ${DEFAULT-VALUE}.")
+          "How long the job may take to stop, to start, and to read Kafka. The audit waits as long, but at most 10 minutes. Default: ${DEFAULT-VALUE}.")
   private long wait = 3600;
 
   @Override

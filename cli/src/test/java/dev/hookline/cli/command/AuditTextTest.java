@@ -32,12 +32,12 @@ class AuditTextTest {
   }
 
   @Test
-  void anUnsettledAuditShowsNoZeroForTheFactsAndSuggestsNoRecovery() {
+  void anUnsettledAuditShowsNoZeroForTheFactsAndSuggestsARecoveryOnlyForFinalCounts() {
     List<String> lines = AuditText.of(report(false, 3, 0, 0));
 
     assertThat(lines)
         .anyMatch(line -> line.matches(" *fact_difference +unchecked"))
-        .noneMatch(line -> line.contains(HINT));
+        .contains("  if these counts are final, " + HINT);
     assertThat(last(lines)).isEqualTo("audit failed: not settled, lost");
   }
 

@@ -11,6 +11,7 @@ import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.eclipse.jgit.api.CommitCommand;
 import org.eclipse.jgit.api.Git;
@@ -29,6 +30,7 @@ class StaysErasedIT extends ImportingInstallation {
       run("TRUNCATE TABLE " + table);
     }
 
+    List<String> output = new CopyOnWriteArrayList<>();
     try (Erasures erasures = installation.erasures()) {
       new Recovery(
               installation.connections(),
@@ -36,15 +38,18 @@ class StaysErasedIT extends ImportingInstallation {
               erasures,
               new JobWithNothingToWrite(),
               TIMEOUT,
-              step -> {})
+              output::add)
           .run(
               () -> {
                 installation.backups().restore(backup, step -> {});
                 assertThat(tablesWithTheName()).contains("normalized_events");
               },
-              milestone -> {});
+              output::add);
     }
 
+    assertThat(String.join("\n", output))
+        .containsSubsequence(
+            "The data flows again", "rebuild: ", "Only the proof remains", "audit: ");
     assertThat(tablesWithTheName()).isEmpty();
     assertThat(lines("SELECT event_id FROM normalized_events FINAL WHERE erased"))
         .containsExactlyInAnyOrder("a", "b", "c");

@@ -176,6 +176,7 @@ public final class Audit {
             waits.spend(
                 remaining -> JobBarrier.of(connections, remaining, sleeper, progress).await());
       }
+      progress.accept("comparing the objects");
       objects = compared.compare();
     }
 
@@ -217,7 +218,7 @@ public final class Audit {
   private List<AuditReport.Example> timedOut(String reason, String otherCounts) {
     return List.of(
         new AuditReport.Example(
-            "settled", "timed out after " + timeout.toSeconds() + " s, " + reason),
+            "settled", "no, all waits together exceeded " + timeout.toSeconds() + " s, " + reason),
         new AuditReport.Example("settled", "the facts were not checked, and " + otherCounts));
   }
 

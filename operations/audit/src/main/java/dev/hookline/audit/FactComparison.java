@@ -100,8 +100,8 @@ final class FactComparison {
       } catch (HooklineException e) {
         return new Result(new AuditReport.Facts(1, 0), List.of(e.getMessage()), Optional.empty());
       }
-      if (mismatches.isEmpty()) {
-        return Result.NONE;
+      if (rewritten.containsAll(scopes(mismatches))) {
+        break; // Another wait for the worker would not change the result.
       }
       behind = await(now());
       if (behind.isPresent()) {

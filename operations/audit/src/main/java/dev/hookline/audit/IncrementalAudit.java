@@ -40,10 +40,10 @@ final class IncrementalAudit {
   private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
 
   /**
-   * For two paced updates of the worker. It is short, because after a restore the facts are behind,
-   * and lost events must be reported.
+   * Proving a difference takes three waits, and the worker publishes its progress within 14
+   * seconds. The timeout is no longer, because after a restore it delays the report of lost events.
    */
-  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(45);
 
   private final Connections connections;
   private final ClickHouseClient clickHouse;

@@ -219,7 +219,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.examples())
         .extracting(AuditReport.Example::detail)
         .startsWith(
-            "timed out after 2 s, waiting for the job to read Kafka: it is 1 record behind",
+            "no, all waits together exceeded 2 s, waiting for the job to read Kafka: it is 1 record behind",
             "the facts were not checked, and all other counts are preliminary");
   }
 

@@ -66,7 +66,7 @@ public final class CatchUp {
         POLL_INTERVAL,
         () -> {
           boolean hasCaughtUp = poll();
-          progress.accept(reason());
+          progress.accept(hasCaughtUp ? "the job has caught up" : reason());
           return hasCaughtUp;
         });
   }

@@ -31,7 +31,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
       "Files of its tables are missing. Restart ClickHouse: locally with 'hookline down' and"
           + " 'hookline up --detach'. Then run 'hookline recover', with '--backup latest' if there is a backup.";
 
-  /** Checkpoints are a second apart, and rows are written when one completes. */
+  /** Checkpoints are seconds apart, and rows are written when one completes. */
   private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
   private static final double STARTUP_SECONDS = 30;
@@ -114,7 +114,8 @@ public record Completeness(String level, String title, String reason, @Nullable 
     }
     if (status.figures().getOrDefault(Figure.AUDIT_OK, 1.0) == 0) {
       return bad(
-          "Audit failed", "The last audit found differences. Run 'hookline audit' to see them.");
+          "Audit failed",
+          "The last audit found differences, or did not finish. Run 'hookline audit'.");
     }
     if (Stream.of(GATEWAY, ADMIN).anyMatch(port -> !status.isUp(port) && !status.isUnknown(port))) {
       return bad(

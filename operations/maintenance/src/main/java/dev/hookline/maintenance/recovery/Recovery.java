@@ -145,7 +145,7 @@ public record Recovery(
 
   private boolean hasCaughtUp(CatchUp catchUp) {
     boolean done = catchUp.poll();
-    progress.accept(waitingFor(catchUp));
+    progress.accept(done ? "the job has caught up" : waitingFor(catchUp));
     return done;
   }
 
