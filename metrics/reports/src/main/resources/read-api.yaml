@@ -150,7 +150,7 @@ components:
         metrics: {type: array, items: {$ref: "#/components/schemas/Metric"}}
     Metric:
       type: object
-      required: [metric, unit, value, previous_value, based_on, verdict, band]
+      required: [metric, unit, value, previous_value, based_on, verdict]
       properties:
         metric: {type: string, description: "deployment-frequency, lead-time, change-failure-rate, recovery-time or rework-rate."}
         unit: {type: string, description: "per week, seconds (a median) or share (0 to 1)."}
@@ -158,7 +158,6 @@ components:
         previous_value: {type: [number, "null"]}
         based_on: {type: string, description: "What was counted, or why there is no value."}
         verdict: {type: string, description: "worse, better, stalled, no shift or too little data. Empty if it was not tested."}
-        band: {type: string, deprecated: true, description: "elite, high, medium or low, by DORA 2023. Empty unless a service is selected. The next minor release removes it."}
     Findings:
       type: object
       required: [org, warnings, computed_at, tested_series, series_with_too_little_data, findings]

@@ -124,10 +124,8 @@ class ReadApiIT {
         .containsExactly("per week", "seconds", "share", "seconds", "share");
     assertThat(metrics.at("/1/value").asDouble()).isPositive();
     assertThat(metrics.at("/1/previous_value").isNull()).isTrue();
-    assertThat(metrics.findValuesAsText("band")).as("without a service").containsOnly("");
     JsonNode leadTime = get("dora?service=cart").at("/metrics/1");
     assertThat(leadTime.get("value").asDouble()).isLessThan(86_400);
-    assertThat(leadTime.get("band").asText()).isEqualTo("elite");
   }
 
   @Test
