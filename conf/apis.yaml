@@ -1,5 +1,5 @@
 # How `hookline connect`, `import` and `reconcile` reach the providers. Each variable can also name a file: append _FILE.
-# From 0.4.0 on, the worker no longer reads this file, but only the connections (docs/connect/providers.md).
+# The worker takes its providers from the connections (docs/connect/providers.md).
 org: "${HOOKLINE_ORG:-}"
 github:
   # for an Enterprise Server: https://HOST/api/v3

@@ -1,7 +1,7 @@
 # The worker's settings (docs/operate/operations.md#the-worker).
 # It keeps the facts current and audits new events, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
-# It imports and reconciles the connections. A token in apis.yaml also makes a connection, until 0.4.0.
+# It imports and reconciles the connections.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
@@ -36,11 +36,6 @@ connections: "${HOOKLINE_CONNECTIONS:-}"
 imports:
   gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"
   interval: "${HOOKLINE_IMPORT_INTERVAL:-1h}"
-  # With a token in apis.yaml: the GitHub webhook secret of its organisation, which signs the fetched parents of commits.
-  secret: "${HOOKLINE_IMPORT_SECRET:-}"
-reconcile:
-  # With a GitLab token in apis.yaml: the token of its webhooks, which signs recovered deliveries.
-  gitlabSecret: "${HOOKLINE_RECONCILE_GITLAB_SECRET:-}"
 destinations:
   # The shipped alerts go here. Without a URL they are off.
   team:

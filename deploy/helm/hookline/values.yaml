@@ -111,8 +111,8 @@ worker:
   # The shipped alerts go to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
   # docs/read/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
   settings: {}
-  # For reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
-  # From 0.4.0 on, only the commands read it. Use `connections`.
+  # For the commands reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
+  # The worker needs `connections` instead.
   apis: {}
   # An existing PersistentVolumeClaim for the journals of the imports. Without it, each new pod reads the whole history again.
   journalsClaim: ""

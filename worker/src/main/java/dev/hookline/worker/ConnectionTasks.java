@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the tasks of each connection: its import, reconcile and the fetch of commits. They start,
- * restart and stop as the connection appears, changes and disappears. A file replaces the variables
- * of the same organisation and source, so that no task runs twice.
+ * restart and stop as the connection appears, changes and disappears.
  */
 final class ConnectionTasks implements PeriodicTask {
 
@@ -39,7 +38,7 @@ final class ConnectionTasks implements PeriodicTask {
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
   private final WorkerConfig config;
-  private final List<ApiConnection> variables;
+  private final RemovedSettings removedSettings;
   private final JobWait job;
   private final Map<ApiConnection, List<TaskRunner>> running = new ConcurrentHashMap<>();
 
@@ -48,16 +47,15 @@ final class ConnectionTasks implements PeriodicTask {
 
   private String warning = "";
 
-  ConnectionTasks(WorkerConfig config, List<ApiConnection> variables, JobWait job) {
+  ConnectionTasks(WorkerConfig config, RemovedSettings removedSettings, JobWait job) {
     this.config = config;
-    this.variables = variables;
+    this.removedSettings = removedSettings;
     this.job = job;
   }
 
   @Override
   public void runOnce() {
     Map<ConnectionStore.Key, ApiConnection> connections = new HashMap<>();
-    variables.forEach(connection -> connections.put(connection.key(), connection));
     warning = "";
     Optional<ConnectionStore> store = config.connections().map(ConnectionStore::new);
     for (ConnectionStore.Key key : store.map(ConnectionStore::keys).orElse(List.of())) {
@@ -66,6 +64,9 @@ final class ConnectionTasks implements PeriodicTask {
       } catch (SettingException e) {
         warning = e.getMessage();
       }
+    }
+    if (warning.isEmpty()) {
+      warning = removedSettings.warning(connections.keySet());
     }
     for (ApiConnection connection : List.copyOf(running.keySet())) {
       if (!connection.equals(connections.get(connection.key()))) {
@@ -79,26 +80,23 @@ final class ConnectionTasks implements PeriodicTask {
 
   private List<TaskRunner> start(ApiConnection connection) {
     String org = connection.key().org();
-    Optional<Secret> secret = connection.secret();
-    boolean isFile = connection.connectedAt().isPresent();
+    Secret secret = connection.secret();
     String source = connection.key().source();
-    String suffix =
-        (source.equals(GitHubProvider.NAME) ? "" : "-" + source) + (isFile ? "-" + org : "");
+    String suffix = (source.equals(GitHubProvider.NAME) ? "" : "-" + source) + "-" + org;
     if (connection.api() instanceof ApiConfig.Gitea gitea) {
-      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitea(config, org, gitea, secret.get());
+      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitea(config, org, gitea, secret);
       return List.of(new TaskRunner("commits" + suffix, task, ParentsTask.GITEA_INTERVAL));
     }
     List<TaskRunner> runners = new ArrayList<>();
-    if (isFile) {
-      Supplier<PeriodicTask> task = () -> exclusive(connection, importTask(connection));
-      runners.add(new TaskRunner("import" + suffix, task, ImportTask.POLL_INTERVAL));
-    }
+    Supplier<PeriodicTask> imports = () -> exclusive(connection, importTask(connection));
+    runners.add(new TaskRunner("import" + suffix, imports, ImportTask.POLL_INTERVAL));
     if (connection.hasWebhook()) {
-      Supplier<PeriodicTask> task = () -> exclusive(connection, reconcileTask(connection));
+      Supplier<PeriodicTask> task =
+          () -> exclusive(connection, new ReconcileTask(config, connection, job));
       runners.add(new TaskRunner("reconcile" + suffix, task, config.reconcile().interval()));
     }
-    if (connection.api() instanceof ApiConfig.GitHub github && secret.isPresent()) {
-      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitHub(config, org, github, secret.get());
+    if (connection.api() instanceof ApiConfig.GitHub github) {
+      Supplier<PeriodicTask> task = () -> ParentsTask.ofGitHub(config, org, github, secret);
       runners.add(new TaskRunner("parents" + suffix, task, ParentsTask.GITHUB_INTERVAL));
     }
     return runners;
@@ -112,18 +110,11 @@ final class ConnectionTasks implements PeriodicTask {
         : task;
   }
 
-  private PeriodicTask reconcileTask(ApiConnection connection) {
-    boolean inVariables =
-        variables.stream().map(ApiConnection::key).anyMatch(connection.key()::equals);
-    List<String> repositories = inVariables ? config.reconcile().repositories() : List.of();
-    return new ReconcileTask(config, connection, repositories, job);
-  }
-
   private PeriodicTask importTask(ApiConnection connection) {
     ConnectionStore journals =
         new ConnectionStore(config.imports().journals().or(config::connections).orElseThrow());
     Path journal = journals.file(connection.key(), "journal");
-    GatewaySender gateway = config.gatewaySender(connection.secret().orElseThrow(), LOG);
+    GatewaySender gateway = config.gatewaySender(connection.secret(), LOG);
     String org = connection.key().org();
     Importer importer =
         new Importer(org, config.requireWriter(), gateway, journal, LOG::warn, progressLog());

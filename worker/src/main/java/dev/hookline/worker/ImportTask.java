@@ -83,7 +83,7 @@ record ImportTask(
   }
 
   private boolean wasConnectedAfter(ImportCheckpoint checkpoint) {
-    return connection.connectedAt().orElseThrow().isAfter(checkpoint.startedAt());
+    return connection.connectedAt().isAfter(checkpoint.startedAt());
   }
 
   private ImportPlan plan() {

@@ -1,9 +1,7 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.JobWait;
 import dev.hookline.importer.api.ApiConfig;
@@ -27,22 +25,17 @@ final class ReconcileTask implements PeriodicTask {
   private final Run run;
   private String warning = "";
 
-  /** Creates the task. It always checks the hooks of the given repositories at GitHub. */
-  ReconcileTask(
-      WorkerConfig config, ApiConnection connection, List<String> repositories, JobWait job) {
+  ReconcileTask(WorkerConfig config, ApiConnection connection, JobWait job) {
     String org = connection.key().org();
-    if (!EventIdentity.isOrg(org)) {
-      throw HooklineException.error(
-          "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
-    }
     ClickHouseClient writer = config.requireWriter();
     if (connection.api() instanceof ApiConfig.GitLab gitlab) {
       GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
-      GatewaySender gateway = config.gatewaySender(connection.secret().orElseThrow(), LOG);
+      GatewaySender gateway = config.gatewaySender(connection.secret(), LOG);
       run = () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job);
     } else {
       ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();
       GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+      List<String> repositories = config.reconcile().repositories();
       run = () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
   }

@@ -3,7 +3,6 @@ package dev.hookline.worker;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
-import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -18,13 +17,14 @@ import io.javalin.Javalin;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs the background tasks. A task that needs PostgreSQL or a token is off unless that is
+ * Runs the background tasks. A task that needs PostgreSQL or a password is off unless that is
  * configured. An installation runs one worker.
  *
  * <ul>
@@ -60,7 +60,7 @@ public final class Worker implements AutoCloseable {
   private final Javalin server;
 
   /** Starts every configured task, also while the servers that it needs are down. */
-  public Worker(WorkerConfig config, ApiConfig apis) {
+  public Worker(WorkerConfig config, Map<String, String> environment) {
     database = config.outbox().url().map(url -> new OutboxDatabase(config.outbox()));
     Optional<OutboxReport> report =
         database.map(
@@ -68,8 +68,9 @@ public final class Worker implements AutoCloseable {
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
     Optional<BackupTask> backup = BackupTask.of(config);
-    List<ApiConnection> variables = ApiConnection.ofVariables(config, apis, this::reportOff);
-    connections = new ConnectionTasks(config, variables, new AcceptedEventsWait(config, database));
+    RemovedSettings removedSettings = RemovedSettings.find(config, environment);
+    connections =
+        new ConnectionTasks(config, removedSettings, new AcceptedEventsWait(config, database));
     LagTask lag = new LagTask(config.kafka());
     // The server starts first, so that no task is running if the port is taken.
     server = new WorkerRoutes(this::tasks, facts, report, backup, lag).createServer(config);
@@ -150,16 +151,8 @@ public final class Worker implements AutoCloseable {
   }
 
   private List<TaskStatus> tasks() {
-    List<TaskStatus> enabled =
-        Stream.concat(runners.stream(), connections.runners()).map(TaskRunner::status).toList();
-    // If reconcile-acme runs, "reconcile is off" would mislead.
-    Stream<TaskStatus> stillOff =
-        disabled.stream()
-            .filter(
-                task ->
-                    enabled.stream()
-                        .noneMatch(running -> running.name().startsWith(task.name() + "-")));
-    return Stream.concat(enabled.stream(), stillOff).toList();
+    Stream<TaskRunner> enabled = Stream.concat(runners.stream(), connections.runners());
+    return Stream.concat(enabled.map(TaskRunner::status), disabled.stream()).toList();
   }
 
   /** Waits for the requests in flight, and records their outcomes. */

@@ -14,14 +14,12 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
 import dev.hookline.importer.GatewaySender;
-import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -97,11 +95,11 @@ public record WorkerConfig(
   /**
    * The task that finds missed deliveries.
    *
-   * @param apis the file with the organisation and its token, relative to the settings file
+   * @param apis only read by {@link RemovedSettings}
    * @param interval between two runs
-   * @param repositories those with hooks of their own; by default all, if there is no other hook
-   * @param gitlabSecret the GitLab webhook token of the organisation in {@code apis.yaml}; it signs
-   *     recovered deliveries
+   * @param repositories the repositories whose own hooks are always checked, in each connected
+   *     GitHub
+   * @param gitlabSecret only read by {@link RemovedSettings}
    */
   public record Reconcile(
       @Setting("apis.yaml") Path apis,
@@ -114,8 +112,7 @@ public record WorkerConfig(
    *
    * @param gateway where the events are sent
    * @param interval between the starts of two imports of a connection without webhooks
-   * @param secret the GitHub webhook secret of the organisation in {@code apis.yaml}; it signs the
-   *     fetched parents. A connection has its own secret
+   * @param secret only read by {@link RemovedSettings}
    * @param journals the writable directory of the journals; by default that of the connections
    */
   public record Imports(
@@ -146,13 +143,6 @@ public record WorkerConfig(
   /** Returns a sender to the gateway of the imports. It logs each retry. */
   GatewaySender gatewaySender(Secret webhookSecret, Logger log) {
     return new GatewaySender(imports.gateway(), webhookSecret, Sleeper.SYSTEM, log::info);
-  }
-
-  /** Loads the API settings. Without their file, no token is configured. */
-  public ApiConfig loadApis(Map<String, String> environment) {
-    return Files.exists(reconcile.apis)
-        ? Settings.load(reconcile.apis, ApiConfig.class, environment)
-        : Settings.of(ApiConfig.class, Map.of());
   }
 
   /**

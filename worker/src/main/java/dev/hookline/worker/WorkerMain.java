@@ -30,7 +30,7 @@ public final class WorkerMain {
     WorkerConfig config = WorkerConfig.load(file, System.getenv());
     StackCredentials.of(System.getenv())
         .ifPresent(stack -> HttpCredentials.useCertificate(config.flink(), stack));
-    Worker worker = new Worker(config, config.loadApis(System.getenv()));
+    Worker worker = new Worker(config, System.getenv());
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close, "stop"));
   }
 }

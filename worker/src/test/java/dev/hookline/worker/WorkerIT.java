@@ -12,6 +12,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.EventTables;
+import dev.hookline.importer.ImportCheckpoint;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.provider.HubSignature;
@@ -38,13 +39,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkerIT {
 
@@ -65,17 +65,23 @@ class WorkerIT {
     acme.repository("shop").issue(acme.user("ada"), api.now(), "Bug");
     api.hooks.attempt(webhooks.get(0), 503);
     api.sleep(Duration.ofMinutes(11));
+    ConnectionStore store = new ConnectionStore(directory.resolve("connections"));
+    ConnectionStore.Key key = connect(store, "https://hooks.example");
+    // This test has no gateway, so no import may be due.
+    Instant importedAt = Instant.now().plusSeconds(1);
+    new ImportCheckpoint(importedAt, importedAt, 0, Optional.empty()).write(store, key);
 
-    try (Worker worker = start(directory)) {
+    try (Worker worker = start(directory, "reconciled", "connections: connections")) {
       await()
           .atMost(TIMEOUT)
           .until(
               () ->
                   Http.get(address.resolve("/readyz"), TIMEOUT)
                       .body()
-                      .contains("task reconcile is failing"));
+                      .contains("task reconcile-acme is failing"));
       assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
-          .contains("{task=\"reconcile\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
+          .contains(
+              "{task=\"reconcile-acme\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
 
       try (EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled")) {
         await().atMost(TIMEOUT).until(() -> readiness().isUp());
@@ -188,12 +194,10 @@ class WorkerIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @Test
   @SuppressWarnings("try")
-  void aGuessBecomesAFactWithAConnectionOrWithAToken(boolean isConnected, @TempDir Path directory)
-      throws Exception {
-    String database = "parents_" + isConnected;
+  void aGuessBecomesAFactWithAConnection(@TempDir Path directory) throws Exception {
+    String database = "parents";
     String links = "SELECT DISTINCT link_method FROM v_changes WHERE counted";
     HttpServer gateway =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -203,15 +207,13 @@ class WorkerIT {
       assertThat(tables.lines(links)).contains("time");
       gateway.createContext("/", exchange -> store(exchange, tables));
       gateway.start();
-      if (isConnected) {
-        connect(new ConnectionStore(directory.resolve("connections")));
-      }
+      connect(new ConnectionStore(directory.resolve("connections")));
       String settings =
           """
           connections: connections
-          imports: {gateway: "http://127.0.0.1:%d", secret: "%s"}
+          imports: {gateway: "http://127.0.0.1:%d"}
           """
-              .formatted(gateway.getAddress().getPort(), isConnected ? "" : "s");
+              .formatted(gateway.getAddress().getPort());
 
       try (Worker worker = start(directory, database, settings)) {
         await().atMost(TIMEOUT).until(() -> tables.writer.text(links, "TSV"), "commit\n"::equals);
@@ -262,12 +264,16 @@ class WorkerIT {
   }
 
   private ConnectionStore.Key connect(ConnectionStore store) {
+    return connect(store, "");
+  }
+
+  private ConnectionStore.Key connect(ConnectionStore store, String webhookUrl) {
     ConnectionStore.Key key = new ConnectionStore.Key("acme", "github");
     store.write(
         key,
         object(
             "webhook",
-            object("secrets", List.of("s")),
+            object("secrets", List.of("s"), "url", webhookUrl),
             "api",
             object("url", api.url(), "token", FakeApiServer.TOKEN)));
     return key;
@@ -284,9 +290,6 @@ class WorkerIT {
 
   private Worker start(Path directory, String database, String furtherSettings) throws IOException {
     EmbeddedClickHouse clickHouse = SERVERS.clickHouse();
-    Files.writeString(
-        directory.resolve("apis.yaml"),
-        "{org: acme, github: {url: '%s', token: %s}}".formatted(api.url(), FakeApiServer.TOKEN));
     Path file =
         Files.writeString(
             directory.resolve("worker.yaml"),
@@ -309,6 +312,6 @@ class WorkerIT {
                         directory.getFileName())
                 + furtherSettings);
     WorkerConfig config = WorkerConfig.load(file, Map.of());
-    return new Worker(config, config.loadApis(Map.of()));
+    return new Worker(config, Map.of());
   }
 }

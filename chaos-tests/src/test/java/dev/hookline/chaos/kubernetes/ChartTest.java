@@ -8,6 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.testsupport.junit.CondaProgram;
@@ -209,8 +210,8 @@ class ChartTest {
     pod(objects, "Deployment/hookline-console").load("console.yaml", ConsoleConfig.class);
     for (String name : List.of("Deployment/hookline-worker", "Deployment/hookline-cli")) {
       Pod pod = pod(objects, name);
-      WorkerConfig.load(pod.files.resolve("worker.yaml"), pod.environment)
-          .loadApis(pod.environment);
+      WorkerConfig.load(pod.files.resolve("worker.yaml"), pod.environment);
+      pod.load("apis.yaml", ApiConfig.class);
     }
     for (String name : List.of("Job/hookline-migrate", "Deployment/hookline-cli")) {
       pod(objects, name).load("installation.yaml", Installation.class).migration();

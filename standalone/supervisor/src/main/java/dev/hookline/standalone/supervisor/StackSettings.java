@@ -214,7 +214,6 @@ public final class StackSettings {
       console =
           url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
       WorkerConfig worker = WorkerConfig.load(workerConfig(), readerEnvironment());
-      worker.loadApis(readerEnvironment());
       requireKafkaLogin(worker.kafka().clientProperties(), workerConfig());
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);

@@ -91,7 +91,7 @@ class StatusCommandTest {
             "HOOKLINE_WORKER_PORT",
             Integer.toString(port),
             "HOOKLINE_ORG",
-            "Not An Org",
+            "acme",
             "HOOKLINE_GITHUB_TOKEN",
             "token");
     environment = new HashMap<>(environment);
@@ -99,7 +99,7 @@ class StatusCommandTest {
     environment.put("HOOKLINE_WRITER_PASSWORD", "unused");
     WorkerConfig config =
         WorkerConfig.load(Installations.FILE.resolveSibling("worker.yaml"), environment);
-    worker = new Worker(config, config.loadApis(environment));
+    worker = new Worker(config, environment);
   }
 
   @Test
@@ -115,12 +115,12 @@ class StatusCommandTest {
         .containsPattern("flink +up")
         .contains(
             "INITIALIZING, lag unknown",
-            "off: parents, rules",
+            "off: rules",
             "admin is not ready",
             "kafka is down",
             "clickhouse is down",
             "job is not ready: the job is INITIALIZING",
-            "task reconcile is failing: HOOKLINE_ORG must be");
+            "missed deliveries of github are not recovered");
     assertThat(run.out().substring(0, run.out().indexOf("\nPROBLEMS")).lines())
         .hasSizeLessThan(24)
         .allMatch(line -> line.length() <= 80);
