@@ -7,9 +7,16 @@ import dev.hookline.provider.Bodies;
 import dev.hookline.reports.panel.Explanation;
 import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.Panels;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -78,6 +85,36 @@ class PanelsOfHistoryIT {
       if (!Set.of("rejected-events", "audits", "completeness", "findings", "not-yet-live")
           .contains(panel.name())) {
         assertThat(database.read(panel.sql(), ALL)).as(panel.name()).isNotEmpty();
+      }
+    }
+  }
+
+  /** Analysts' tools use this driver, and it has its own reader for each type. */
+  @Test
+  void theAnalystReadsEveryViewThroughJdbc() throws SQLException {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    String url =
+        server.httpUrl().replace("http:", "jdbc:clickhouse:") + "/" + MigratedDatabase.NAME;
+    Map<String, String> arguments =
+        Map.of("v_dora", "(org = 'acme')", "v_review_queue", "(at = '2026-02-20 12:00:00')");
+    List<String> views =
+        database.run("SHOW TABLES WHERE match(name, '^v_') AND NOT match(name, '_with_payloads')");
+    assertThat(views).contains("v_events", "v_dora");
+
+    try (Connection connection =
+        DriverManager.getConnection(url, EmbeddedClickHouse.ANALYST, server.analystPassword())) {
+      for (String view : views) {
+        String query = "SELECT * FROM " + view + arguments.getOrDefault(view, "");
+        int rowCount = 0;
+        try (PreparedStatement statement = connection.prepareStatement(query);
+            ResultSet rows = statement.executeQuery()) {
+          for (; rows.next(); rowCount++) {
+            for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+              rows.getObject(column);
+            }
+          }
+        }
+        assertThat(rowCount).as(view).isEqualTo(database.run(query).size());
       }
     }
   }
