@@ -3,11 +3,11 @@ package dev.hookline.cli.catalog;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.reports.correction.CorrectionCheck;
+import dev.hookline.reports.setup.Assumption;
+import dev.hookline.reports.setup.AssumptionList;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogEdit;
 import dev.hookline.reports.setup.Setup;
-import dev.hookline.reports.setup.Word;
-import dev.hookline.reports.setup.WordList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -56,9 +56,9 @@ public final class SetupText {
           "CHECK the correction %s: %s".formatted(problem.correction(), problem.problem());
       lines.addAll(List.of("", ControlCharacters.toOneLine(text)));
     }
-    for (WordList list : assumptions.lists()) {
+    for (AssumptionList list : assumptions.lists()) {
       lines.addAll(List.of("", list.title() + ". " + list.about()));
-      list.words().forEach(word -> lines.addAll(of(word)));
+      list.words().forEach(assumption -> lines.addAll(of(assumption)));
       list.omitted().lines().forEach(lines::add);
     }
     lines.add("");
@@ -73,17 +73,17 @@ public final class SetupText {
     return lines;
   }
 
-  private static List<String> of(Word word) {
+  private static List<String> of(Assumption assumption) {
     String summary =
         "%s %s (%s): %s Decided by: %s."
             .formatted(
-                word.doubtful() ? "CHECK" : "*",
-                word.name(),
-                word.countText(),
-                word.meaning(),
-                word.decidedBy());
+                assumption.doubtful() ? "CHECK" : "*",
+                assumption.name(),
+                assumption.countText(),
+                assumption.meaning(),
+                assumption.decidedBy());
     List<String> lines = new ArrayList<>(List.of("", ControlCharacters.toOneLine(summary)));
-    for (CatalogEdit edit : word.edits()) {
+    for (CatalogEdit edit : assumption.edits()) {
       lines.add(ControlCharacters.toOneLine("# " + edit.effect() + ". " + edit.instruction()));
       lines.add(edit.yaml());
     }

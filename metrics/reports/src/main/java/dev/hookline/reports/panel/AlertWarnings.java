@@ -5,9 +5,9 @@ import static dev.hookline.reports.panel.SourceWarnings.warning;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.Warnings.Warning;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.AlertWords;
-import dev.hookline.reports.setup.Word;
-import dev.hookline.reports.setup.WordList;
+import dev.hookline.reports.setup.AlertAssumptions;
+import dev.hookline.reports.setup.Assumption;
+import dev.hookline.reports.setup.AssumptionList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,10 +33,10 @@ final class AlertWarnings {
     ResultRow row = ResultRow.query(clickhouse, filter.bind(COUNTS)).get(0);
     List<Warning> warnings = new ArrayList<>();
     if (row.isTrue("has_alerts")) {
-      AlertWords words = new AlertWords(clickhouse, filter);
-      add(warnings, words.severities(), "severity", "Such alerts do not count.");
-      add(warnings, words.environments(), "environment", "Such alerts count as production.");
-      add(warnings, words.names(), "name", "Such alerts count, but may be about the monitoring.");
+      AlertAssumptions alerts = new AlertAssumptions(clickhouse, filter);
+      add(warnings, alerts.severities(), "severity", "Such alerts do not count.");
+      add(warnings, alerts.environments(), "environment", "Such alerts count as production.");
+      add(warnings, alerts.names(), "name", "Such alerts count, but may be about the monitoring.");
     }
     String text =
         "%s from alerts got no resolve for over a day, as after a silence. The recovery time may leave out such incidents.";
@@ -46,11 +46,12 @@ final class AlertWarnings {
     return warnings;
   }
 
-  private static void add(List<Warning> warnings, WordList list, String label, String effect) {
-    List<Word> doubtful = list.words().stream().filter(Word::doubtful).toList();
+  private static void add(
+      List<Warning> warnings, AssumptionList list, String label, String effect) {
+    List<Assumption> doubtful = list.words().stream().filter(Assumption::doubtful).toList();
     if (!doubtful.isEmpty()) {
-      String alerts = Cell.count(doubtful.stream().mapToLong(Word::count).sum(), "alert");
-      String names = Warnings.quoted(doubtful.stream().map(Word::name).toList());
+      String alerts = Cell.count(doubtful.stream().mapToLong(Assumption::count).sum(), "alert");
+      String names = Warnings.quoted(doubtful.stream().map(Assumption::name).toList());
       String text =
           "%s had the %s %s, which nothing classifies. %s".formatted(alerts, label, names, effect);
       warnings.add(new Warning(METRICS, text, list.id()));

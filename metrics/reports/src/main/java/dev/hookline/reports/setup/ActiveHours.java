@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.WorkSchedule;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * <p>It counts the hours in which an account was active, so that a burst of events counts once. The
  * working day is the run of hours that exceeds the average hour most.
  */
-record ActiveHours(WordSource source) {
+record ActiveHours(AssumptionSource source) {
   private static final int MIN_ACTIVE_HOURS = 300;
   private static final int MIN_DAYS = 15;
 
@@ -55,9 +55,9 @@ record ActiveHours(WordSource source) {
     }
   }
 
-  WordList read() {
+  AssumptionList read() {
     boolean isSet = source.applied().json().has("working_hours");
-    return WordList.of(
+    return AssumptionList.of(
         "working-hours",
         "Working hours",
         "Without working hours in the catalog, a wait for a review counts every hour from Monday to Friday.",
@@ -65,7 +65,7 @@ record ActiveHours(WordSource source) {
         List.of());
   }
 
-  private List<Word> suggest() {
+  private List<Assumption> suggest() {
     boolean hasZone = source.applied().json().has("timezone");
     String zone = (hasZone ? source.catalog().timezone() : source.filter().zone()).getId();
     ResultRow row = source.rows(source.bind(ACTIVITY).bind("zone", zone)).get(0);
@@ -99,7 +99,7 @@ record ActiveHours(WordSource source) {
         "%d %% of the activity falls into these hours on %s."
             .formatted(100 * covered / total, String.join(", ", days));
     return List.of(
-        Word.of(
+        Assumption.of(
             "%s to %s, %s".formatted(from, to, zone),
             total,
             "active hour",

@@ -9,43 +9,43 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What Hookline takes the words of an organisation's data to mean, such as its environments.
+ * What Hookline takes the names in an organisation's data to mean, such as its environments.
  *
  * @param filter the organisation and the period, in words
  * @param hasCatalog whether a catalog with any entry is applied
  * @param unappliedCorrections the corrections that match nothing or several things
- * @param lists the lists that have words; those with a doubtful word come first
+ * @param lists the lists that are not empty; lists with a doubtful assumption come first
  */
 public record Assumptions(
     String filter,
     boolean hasCatalog,
     List<CorrectionCheck.Problem> unappliedCorrections,
-    List<WordList> lists) {
+    List<AssumptionList> lists) {
 
   /**
-   * Counts the words of a period, and classifies them with the applied catalog.
+   * Counts the names of a period, and classifies them with the applied catalog.
    *
    * @param filter only its organisation and its period apply
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
    */
   public static Assumptions read(
       ClickHouseClient clickhouse, PanelFilter filter, PeopleVisibility people) {
-    WordSource source = WordSource.read(clickhouse, filter);
-    AlertWords alerts = new AlertWords(source);
+    AssumptionSource source = AssumptionSource.read(clickhouse, filter);
+    AlertAssumptions alerts = new AlertAssumptions(source);
     DeployedServices deployed = DeployedServices.read(source);
-    GuessWords guesses = new GuessWords(source, people);
-    List<AsyncQuery<WordList>> queries =
+    GuessAssumptions guesses = new GuessAssumptions(source, people);
+    List<AsyncQuery<AssumptionList>> queries =
         List.of(
-            AsyncQuery.start(new EnvironmentWords(source)::read),
-            AsyncQuery.start(new WorkflowWords(source, deployed)::read),
-            AsyncQuery.start(new TagWords(source, deployed)::read),
-            AsyncQuery.start(new IncidentServiceWords(source, deployed)::read),
+            AsyncQuery.start(new EnvironmentAssumptions(source)::read),
+            AsyncQuery.start(new WorkflowAssumptions(source, deployed)::read),
+            AsyncQuery.start(new TagAssumptions(source, deployed)::read),
+            AsyncQuery.start(new IncidentServiceAssumptions(source, deployed)::read),
             AsyncQuery.start(alerts::severities),
             AsyncQuery.start(alerts::environments),
             AsyncQuery.start(alerts::names),
-            AsyncQuery.start(new IssueWords(source)::readTypes),
-            AsyncQuery.start(new IssueWords(source)::readResolutions),
-            AsyncQuery.start(new ReviewerWords(source, people)::read),
+            AsyncQuery.start(new IssueAssumptions(source)::readTypes),
+            AsyncQuery.start(new IssueAssumptions(source)::readResolutions),
+            AsyncQuery.start(new ReviewerAssumptions(source, people)::read),
             AsyncQuery.start(guesses::readRobots),
             AsyncQuery.start(guesses::readRepositories),
             AsyncQuery.start(guesses::readPushes),

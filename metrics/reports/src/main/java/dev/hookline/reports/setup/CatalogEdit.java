@@ -1,7 +1,7 @@
 package dev.hookline.reports.setup;
 
 /**
- * Lines that change the meaning of a word when a user merges them into the applied catalog.
+ * Lines that change the meaning of a name when a user merges them into the applied catalog.
  *
  * @param effect such as {@code Count it as production}
  * @param instruction where the lines go

@@ -83,7 +83,7 @@ record CatalogEditor(CatalogDocument applied) {
         : new CatalogEdit(effect, "Under 'deployments' in your catalog, add:", items(rules));
   }
 
-  /** Quotes the entries of {@code deployments} that make a word count. */
+  /** Quotes the entries of {@code deployments} that make a name count. */
   CatalogEdit removeRules(Collection<JsonNode> rules) {
     return new CatalogEdit(
         "Stop counting it", "Under 'deployments' in your catalog, remove or narrow:", items(rules));

@@ -27,7 +27,7 @@ record DeployedServices(
       GROUP BY repo_name, service ORDER BY deployments DESC, service LIMIT 10 * {limit:UInt32}
       """;
 
-  static DeployedServices read(WordSource source) {
+  static DeployedServices read(AssumptionSource source) {
     DeployedServices deployed =
         new DeployedServices(new HashSet<>(), new HashSet<>(), new LinkedHashMap<>());
     for (ResultRow row : source.rows(source.bind(SERVICES))) {

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
+import dev.hookline.reports.setup.AssumptionList;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;
-import dev.hookline.reports.setup.WordList;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.AcmeHistory;
@@ -86,7 +86,7 @@ class FindingsIT {
     assertThat(Verdicts.cell(teamVerdict, Scale.PER_WEEK).text())
         .startsWith("worse due to payments:");
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
-        .extracting(WordList::id)
+        .extracting(AssumptionList::id)
         .doesNotContain("robots", "repositories", "pushes", "owners");
   }
 

@@ -264,7 +264,8 @@ class AssumptionsIT {
         .anyMatch(text -> text.startsWith("2 notifications"));
 
     ObjectNode edited = YAML.createObjectNode();
-    for (Word word : words(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN))) {
+    for (Assumption word :
+        words(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN))) {
       if (word.doubtful()
           && List.of("blue", "DeadMansSwitch", "kube-state-metrics").contains(word.name())) {
         assertThat(word.edits()).noneMatch(edit -> edit.yaml().contains("aliases"));
@@ -314,7 +315,7 @@ class AssumptionsIT {
    * Merges the first edit of each word into the catalog as its instruction says, and applies it.
    */
   private static void follow(String... names) throws IOException {
-    List<Word> words = words(read(PeopleVisibility.VISIBLE));
+    List<Assumption> words = words(read(PeopleVisibility.VISIBLE));
     for (String name : names) {
       CatalogEdit edit =
           words.stream()
@@ -351,7 +352,7 @@ class AssumptionsIT {
     return Assumptions.read(database.analyst(), filter(""), people);
   }
 
-  private static List<Word> words(Assumptions assumptions) {
+  private static List<Assumption> words(Assumptions assumptions) {
     return assumptions.lists().stream().flatMap(list -> list.words().stream()).toList();
   }
 

@@ -123,7 +123,8 @@ public final class PersonSearch {
   }
 
   private List<Term> terms(Request request) {
-    OrdinaryWords ordinaryWords = new OrdinaryWords(clickHouse, payloads, originByString.keySet());
+    AmbiguousLogins ordinaryWords =
+        new AmbiguousLogins(clickHouse, payloads, originByString.keySet());
     List<String> words = request.words().stream().map(Term::normalize).toList();
     List<String> everywhere = request.everywhere().stream().map(Term::normalize).toList();
     List<Term> terms = new ArrayList<>();

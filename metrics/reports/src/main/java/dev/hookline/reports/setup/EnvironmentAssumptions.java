@@ -2,15 +2,15 @@ package dev.hookline.reports.setup;
 
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Lists the environments, with the decisions that the facts of their deployments record. */
-record EnvironmentWords(WordSource source) {
+record EnvironmentAssumptions(AssumptionSource source) {
 
-  /** Numbered environments, such as pr-812 and pr-813, are one word: pr-*. */
+  /** Numbered environments, such as pr-812 and pr-813, are one name: pr-*. */
   private static final String ENVIRONMENTS =
       """
       SELECT replaceRegexpOne(lowerUTF8(environment), '([-_/#])[0-9]{3,}$', '\\\\1*') AS pattern,
@@ -24,13 +24,13 @@ record EnvironmentWords(WordSource source) {
       GROUP BY pattern, decided_by, production ORDER BY deployments DESC, pattern LIMIT {limit:UInt32}
       """;
 
-  WordList read() {
+  AssumptionList read() {
     String about = "Only deployments to production count for the DORA metrics.";
     return source.list(
-        "environments", "Environments", about, source.bind(ENVIRONMENTS), this::word);
+        "environments", "Environments", about, source.bind(ENVIRONMENTS), this::assumption);
   }
 
-  private Word word(ResultRow row) {
+  private Assumption assumption(ResultRow row) {
     String name = row.text("name");
     long count = row.number("deployments");
     DecidedBy decidedBy = DecidedBy.valueOf(row.text("decided_by").toUpperCase(Locale.ROOT));
@@ -38,10 +38,10 @@ record EnvironmentWords(WordSource source) {
       String meaning = "Does not count, because nothing says whether it is production.";
       List<CatalogEdit> edits = new ArrayList<>(edits(name, /* isProduction= */ true));
       edits.addAll(edits(name, /* isProduction= */ false));
-      return Word.of(name, count, "deployment", new Meaning(meaning, decidedBy, true), edits);
+      return Assumption.of(name, count, "deployment", new Meaning(meaning, decidedBy, true), edits);
     }
     boolean isProduction = row.isTrue("production");
-    return Word.of(
+    return Assumption.of(
         name,
         count,
         "deployment",

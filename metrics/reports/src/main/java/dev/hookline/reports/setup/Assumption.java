@@ -5,7 +5,7 @@ import dev.hookline.reports.panel.Cell;
 import java.util.List;
 
 /**
- * A name in an organisation's data, with its meaning.
+ * What Hookline takes one name in an organisation's data to mean, such as the environment prod.
  *
  * @param count how many objects of the period have the name
  * @param countText the count with its noun, such as {@code 12 deployments}
@@ -14,7 +14,7 @@ import java.util.List;
  * @param doubtful whether a metric is probably wrong until the catalog decides
  * @param edits alternatives that change the meaning; empty if the catalog cannot change it
  */
-public record Word(
+public record Assumption(
     String name,
     long count,
     String countText,
@@ -26,8 +26,9 @@ public record Word(
   /** A meaning, and who decided it. */
   record Meaning(String text, DecidedBy decidedBy, boolean isDoubtful) {}
 
-  static Word of(String name, long count, String noun, Meaning meaning, List<CatalogEdit> edits) {
-    return new Word(
+  static Assumption of(
+      String name, long count, String noun, Meaning meaning, List<CatalogEdit> edits) {
+    return new Assumption(
         name,
         count,
         Cell.count(count, noun),

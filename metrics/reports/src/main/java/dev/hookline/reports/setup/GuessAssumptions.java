@@ -6,19 +6,19 @@ import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.ColumnUnit;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
 /** Lists the accounts, services and repositories whose numbers rest on a guess. */
-record GuessWords(WordSource source, PeopleVisibility people) {
+record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
   private static final String PERIOD =
       "org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}";
   private static final String ALL = PERIOD + ", repo_id = 0, team = '', service = ''";
-  private static final WordList NO_WORDS = WordList.of("", "", "", List.of(), List.of());
+  private static final AssumptionList EMPTY = AssumptionList.of("", "", "", List.of(), List.of());
 
-  WordList readRobots() {
+  AssumptionList readRobots() {
     String query =
         """
         SELECT *, 'change' AS noun FROM internal_robots(role = 'author', %1$s) UNION ALL
@@ -28,7 +28,7 @@ record GuessWords(WordSource source, PeopleVisibility people) {
     return list("robots", title, about + people.setupHint(), query.formatted(ALL), this::robot);
   }
 
-  private Word robot(ResultRow row) {
+  private Assumption robot(ResultRow row) {
     String text =
         "Its median time is %s, and that of the others is %s."
             .formatted(
@@ -36,7 +36,7 @@ record GuessWords(WordSource source, PeopleVisibility people) {
                 Cell.number((double) row.number("others_median_seconds"), ColumnUnit.SECONDS));
     Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
     if (people == PeopleVisibility.HIDDEN) {
-      return Word.of("1 account", row.number("total"), row.text("noun"), meaning, List.of());
+      return Assumption.of("1 account", row.number("total"), row.text("noun"), meaning, List.of());
     }
     String account = row.text("account");
     String person = account.substring(account.indexOf(':') + 1);
@@ -44,19 +44,19 @@ record GuessWords(WordSource source, PeopleVisibility people) {
         List.of(
             source.editor().prepend("If it is a bot", "bots", account),
             source.editor().prepend("If it is a person", "people", person, account));
-    return Word.of(account, row.number("total"), row.text("noun"), meaning, edits);
+    return Assumption.of(account, row.number("total"), row.text("noun"), meaning, edits);
   }
 
-  WordList readRepositories() {
+  AssumptionList readRepositories() {
     if (hasNone("fact_deployments WHERE org = {org:String} AND method IN ('api', 'flux')")) {
-      return NO_WORDS;
+      return EMPTY;
     }
     String query = "SELECT * EXCEPT fitting FROM internal_manifest_paths(%s)".formatted(PERIOD);
     String about = "A deployment needs the repository of its code. Replace any word in capitals.";
     return list("repositories", "Repositories of reported services", about, query, this::reported);
   }
 
-  private Word reported(ResultRow row) {
+  private Assumption reported(ResultRow row) {
     String service = row.text("service");
     String holder = row.text("manifests");
     String text = "Its commits seem to be those of manifests. Connect their repository too.";
@@ -75,30 +75,32 @@ record GuessWords(WordSource source, PeopleVisibility people) {
       edits.add(source.editor().set(effect, "services", service, entry));
     }
     Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
-    return Word.of(service, row.number("deployments"), "deployment", meaning, edits);
+    return Assumption.of(service, row.number("deployments"), "deployment", meaning, edits);
   }
 
-  WordList readPushes() {
+  AssumptionList readPushes() {
     if (hasNone("pushes WHERE org = {org:String} AND source = 'gitea'")) {
-      return NO_WORDS;
+      return EMPTY;
     }
     String query = "SELECT * FROM internal_truncated_changes(%s)".formatted(ALL);
     String about =
         "Gitea lists only five commits of a push. To fetch the others for the last 7 days, set"
             + " HOOKLINE_GITEA_TOKEN, and run 'hookline connect gitea ORG --server URL'.";
     Meaning meaning = new Meaning("The lead time may be too short.", DecidedBy.PROVIDER, true);
-    Function<ResultRow, Word> word =
-        row -> Word.of(row.text("repo_name"), row.number("changes"), "change", meaning, List.of());
-    return list("pushes", "Changes that lack commits", about, query, word);
+    Function<ResultRow, Assumption> assumption =
+        row ->
+            Assumption.of(
+                row.text("repo_name"), row.number("changes"), "change", meaning, List.of());
+    return list("pushes", "Changes that lack commits", about, query, assumption);
   }
 
-  WordList readOwners() {
+  AssumptionList readOwners() {
     String query = "SELECT * FROM internal_mixed_deployments(%s)".formatted(ALL);
     String about = "If a service has a team, all its deployments count for that team.";
     return list("owners", "Deployments with changes of several teams", about, query, this::shared);
   }
 
-  private Word shared(ResultRow row) {
+  private Assumption shared(ResultRow row) {
     String service = row.text("service");
     String team = row.text("usual_team");
     ObjectNode entry = source.editor().service(service);
@@ -106,7 +108,7 @@ record GuessWords(WordSource source, PeopleVisibility people) {
     CatalogEdit edit = source.editor().set("If " + team + " owns it", "services", service, entry);
     Meaning meaning =
         new Meaning("Each counts for the team with most changes.", DecidedBy.DEFAULT, false);
-    return Word.of(service, row.number("deployments"), "deployment", meaning, List.of(edit));
+    return Assumption.of(service, row.number("deployments"), "deployment", meaning, List.of(edit));
   }
 
   /** Planning a view takes far longer than this scan, which most organisations pass. */
@@ -114,8 +116,12 @@ record GuessWords(WordSource source, PeopleVisibility people) {
     return source.rows(source.bind("SELECT 1 FROM " + rows + " LIMIT 1")).isEmpty();
   }
 
-  private WordList list(
-      String id, String title, String about, String query, Function<ResultRow, Word> word) {
-    return source.list(id, title, about, source.bind(query + " LIMIT {limit:UInt32}"), word);
+  private AssumptionList list(
+      String id,
+      String title,
+      String about,
+      String query,
+      Function<ResultRow, Assumption> assumption) {
+    return source.list(id, title, about, source.bind(query + " LIMIT {limit:UInt32}"), assumption);
   }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.DecidedBy;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Collects words that an entry of {@code deployments} can count: workflows, and families of tags.
- * Repositories in which a word has the same meaning share one word and one edit.
+ * Collects the names that an entry of {@code deployments} can count: workflows, and families of
+ * tags. Repositories in which a name has the same meaning share one assumption and one edit.
  */
-final class RuleWords {
+final class RuleAssumptions {
   private static final int MAX_NAMED_REPOSITORIES = 3;
 
-  /** What a word means in a repository. */
+  /** What a name means in a repository. */
   private enum Status {
     COUNTED("Counts as a deployment in %s.", DecidedBy.CATALOG),
     COUNTED_BY_DEFAULT(
@@ -38,7 +38,7 @@ final class RuleWords {
     }
   }
 
-  /** A word in one repository. */
+  /** A name in one repository. */
   record Use(String name, String noun, String repository, long count) {}
 
   private record Key(String name, String noun, Status status) {}
@@ -52,7 +52,7 @@ final class RuleWords {
   private final List<JsonNode> entries;
   private final DeployedServices deployed;
 
-  RuleWords(WordSource source, DeployedServices deployed) {
+  RuleAssumptions(AssumptionSource source, DeployedServices deployed) {
     this.catalog = source.catalog();
     this.editor = source.editor();
     this.entries = editor.rules();
@@ -80,9 +80,9 @@ final class RuleWords {
   }
 
   /**
-   * Adds a word that does not count.
+   * Adds a name that does not count.
    *
-   * @param looksLikeDeployment false if the word is not doubtful even where nothing else counts
+   * @param looksLikeDeployment false if the name is not doubtful even where nothing else counts
    * @param rules the entries that would count it
    */
   void addUncounted(Use use, boolean looksLikeDeployment, List<JsonNode> rules) {
@@ -93,10 +93,10 @@ final class RuleWords {
     add(use, status, withGeneralRules(use.repository(), rules));
   }
 
-  List<Word> words() {
-    List<Word> words = new ArrayList<>();
-    groups.forEach((key, members) -> words.add(word(key, members)));
-    return words;
+  List<Assumption> toList() {
+    List<Assumption> assumptions = new ArrayList<>();
+    groups.forEach((key, members) -> assumptions.add(assumption(key, members)));
+    return assumptions;
   }
 
   private void add(Use use, Status status, List<JsonNode> rules) {
@@ -105,7 +105,7 @@ final class RuleWords {
         .add(new Member(use, rules));
   }
 
-  private Word word(Key key, List<Member> members) {
+  private Assumption assumption(Key key, List<Member> members) {
     List<String> repositories =
         members.stream().map(member -> member.use().repository()).distinct().sorted().toList();
     String place =
@@ -120,7 +120,7 @@ final class RuleWords {
           case COUNTED_BY_DEFAULT -> editor.addRules("Stop counting it", rules);
           default -> editor.addRules("Count it as a deployment", rules);
         };
-    return Word.of(
+    return Assumption.of(
         key.name(),
         members.stream().mapToLong(member -> member.use().count()).sum(),
         key.noun(),

@@ -7,13 +7,13 @@ import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Lists the accounts whose reviews do not count: bots, coding agents and outsiders. */
-record ReviewerWords(WordSource source, PeopleVisibility people) {
+record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
   private static final String NOUN = "review";
 
   /** The team that an edit puts a colleague in. Any team has the same effect. */
@@ -32,7 +32,7 @@ record ReviewerWords(WordSource source, PeopleVisibility people) {
       GROUP BY reason, is_listed, has_bot_suffix, account ORDER BY reviews DESC, account LIMIT {limit:UInt32}
       """;
 
-  WordList read() {
+  AssumptionList read() {
     List<String> listed =
         Stream.concat(source.catalog().bots().stream(), source.catalog().agents().stream())
             .toList();
@@ -43,15 +43,16 @@ record ReviewerWords(WordSource source, PeopleVisibility people) {
         "Review times count only the reviews and comments of humans who belong to the project."
             + people.setupHint(),
         query.bind("shows_people", people == PeopleVisibility.VISIBLE),
-        this::word);
+        this::assumption);
   }
 
-  private Word word(ResultRow row) {
+  private Assumption assumption(ResultRow row) {
     if (people == PeopleVisibility.HIDDEN) {
       String accounts = Cell.count(row.number("accounts"), "account");
-      return Word.of(accounts, row.number("reviews"), NOUN, meaning(row), List.of());
+      return Assumption.of(accounts, row.number("reviews"), NOUN, meaning(row), List.of());
     }
-    return Word.of(row.text("account"), row.number("reviews"), NOUN, meaning(row), edits(row));
+    return Assumption.of(
+        row.text("account"), row.number("reviews"), NOUN, meaning(row), edits(row));
   }
 
   /** Strangers comment on a public repository, but an approval is often a colleague's. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins that also mean something else. The list of words has kafka, but not corvid or larch. */
-class OrdinaryWordsIT {
+class AmbiguousLoginsIT {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);

@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The data and the catalog from which each {@link WordList} is made.
+ * The data and the catalog from which each {@link AssumptionList} is made.
  *
  * @param catalog what the applied document means
  */
-record WordSource(
+record AssumptionSource(
     ClickHouseClient clickhouse, PanelFilter filter, Catalog catalog, CatalogDocument applied) {
 
   /** Enough for ten workflows in each of 500 repositories. */
   static final int MAX_ROWS = 5_000;
 
-  static WordSource read(ClickHouseClient clickhouse, PanelFilter filter) {
+  static AssumptionSource read(ClickHouseClient clickhouse, PanelFilter filter) {
     CatalogDocument applied =
         CatalogDocument.read(filter.org(), StoredCatalog.document(clickhouse, filter.org()));
     Catalog catalog = StoredCatalog.withCurrentNames(clickhouse, filter.org(), applied.catalog());
-    return new WordSource(clickhouse, filter, catalog, applied);
+    return new AssumptionSource(clickhouse, filter, catalog, applied);
   }
 
   /** Binds the filter, and the parameter {@code limit}. */
@@ -36,10 +36,15 @@ record WordSource(
     return ResultRow.query(clickhouse, query);
   }
 
-  /** Lists a word for each row of a query. */
-  WordList list(String id, String title, String about, Sql query, Function<ResultRow, Word> word) {
+  /** Lists an assumption for each row of a query. */
+  AssumptionList list(
+      String id,
+      String title,
+      String about,
+      Sql query,
+      Function<ResultRow, Assumption> assumption) {
     List<ResultRow> rows = rows(query);
-    return WordList.of(id, title, about, rows.stream().map(word).toList(), rows);
+    return AssumptionList.of(id, title, about, rows.stream().map(assumption).toList(), rows);
   }
 
   CatalogEditor editor() {

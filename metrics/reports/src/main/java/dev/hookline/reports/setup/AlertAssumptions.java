@@ -11,7 +11,7 @@ import dev.hookline.model.Origin;
 import dev.hookline.model.ServiceAlert;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /** Lists the severities, environments and names of alerts, which decide whether an alert counts. */
-public final class AlertWords {
+public final class AlertAssumptions {
 
   private static final String LABELS =
       """
@@ -32,18 +32,18 @@ public final class AlertWords {
 
   private record Value(String name, boolean counts, DecidedBy decidedBy, boolean isDoubtful) {}
 
-  private final WordSource source;
+  private final AssumptionSource source;
   private final List<ResultRow> rows;
   private final Map<Value, Long> severities = new HashMap<>();
   private final Map<Value, Long> environments = new HashMap<>();
   private final Map<Value, Long> names = new HashMap<>();
 
-  /** Counts the words of the filter's organisation and period. */
-  public AlertWords(ClickHouseClient clickhouse, PanelFilter filter) {
-    this(WordSource.read(clickhouse, filter));
+  /** Counts the names of the filter's organisation and period. */
+  public AlertAssumptions(ClickHouseClient clickhouse, PanelFilter filter) {
+    this(AssumptionSource.read(clickhouse, filter));
   }
 
-  AlertWords(WordSource source) {
+  AlertAssumptions(AssumptionSource source) {
     this.source = source;
     Catalog.Incidents rules = source.catalog().incidents();
     List<String> labels = new ArrayList<>(rules.serviceLabels());
@@ -54,37 +54,37 @@ public final class AlertWords {
   }
 
   /** Returns the severities. An unknown severity is doubtful. */
-  public WordList severities() {
+  public AssumptionList severities() {
     String about = "An alert counts if its severity, its environment and its name all allow it.";
-    return WordList.of(
+    return AssumptionList.of(
         "severities",
         "Severities of alerts",
         about,
-        words(
+        assumptions(
             severities,
             (name, counts) -> edit("severities", CatalogEditor.pattern(name, counts), counts)),
         rows);
   }
 
   /** Returns the environments. An unknown environment is doubtful, unless it is a namespace. */
-  public WordList environments() {
+  public AssumptionList environments() {
     String about = "An alert counts unless its environment is known not to be production.";
-    return WordList.of(
+    return AssumptionList.of(
         "alert-environments",
         "Environments of alerts",
         about,
-        words(environments, new EnvironmentWords(source)::edits),
+        assumptions(environments, new EnvironmentAssumptions(source)::edits),
         rows);
   }
 
   /** Returns the names. An unknown name is doubtful if it seems to be about the monitoring. */
-  public WordList names() {
+  public AssumptionList names() {
     String about = "An alert about the monitoring itself should fail no deployment.";
-    return WordList.of(
+    return AssumptionList.of(
         "alert-names",
         "Names of alerts",
         about,
-        words(
+        assumptions(
             names,
             (name, counts) -> edit("ignored_alerts", CatalogEditor.pattern(name, !counts), counts)),
         rows);
@@ -115,7 +115,7 @@ public final class AlertWords {
     }
   }
 
-  /** Numbered environments, such as pr-812 and pr-813, are one word: pr-*. */
+  /** Numbered environments, such as pr-812 and pr-813, are one name: pr-*. */
   private static Value valueOf(AlertEnvironments.Environment environment) {
     String name = environment.name().replaceFirst("([-_/#])[0-9]{3,}$", "$1*");
     boolean isDoubtful =
@@ -130,9 +130,9 @@ public final class AlertWords {
     return new Value(name, !ignored.matches(), ignored.decidedBy(), isDoubtful);
   }
 
-  private static List<Word> words(
+  private static List<Assumption> assumptions(
       Map<Value, Long> values, BiFunction<String, Boolean, List<CatalogEdit>> edit) {
-    List<Word> words = new ArrayList<>();
+    List<Assumption> assumptions = new ArrayList<>();
     for (Value value : values.keySet().stream().filter(named -> !named.name().isEmpty()).toList()) {
       List<CatalogEdit> edits = new ArrayList<>(edit.apply(value.name(), !value.counts()));
       if (value.isDoubtful()) {
@@ -140,9 +140,9 @@ public final class AlertWords {
       }
       String text = value.counts() ? "Excludes no alert." : "Its alerts join no incident.";
       Meaning meaning = new Meaning(text, value.decidedBy(), value.isDoubtful());
-      words.add(Word.of(value.name(), values.get(value), "alert", meaning, edits));
+      assumptions.add(Assumption.of(value.name(), values.get(value), "alert", meaning, edits));
     }
-    return words;
+    return assumptions;
   }
 
   private List<CatalogEdit> edit(String key, String pattern, boolean counts) {

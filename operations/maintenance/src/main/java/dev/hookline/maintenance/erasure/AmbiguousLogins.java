@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. No list
  * has all words, so it also looks at how other people of this installation use the login.
  */
-final class OrdinaryWords {
+final class AmbiguousLogins {
 
   /** Selects the words that have a meaning in this installation. */
   private static final String VOCABULARY =
@@ -67,12 +67,12 @@ final class OrdinaryWords {
    *
    * @param person all normalized strings of the person
    */
-  OrdinaryWords(ClickHouseClient clickHouse, PayloadSearch payloads, Set<String> person) {
+  AmbiguousLogins(ClickHouseClient clickHouse, PayloadSearch payloads, Set<String> person) {
     this.payloads = payloads;
     this.clickHouse = clickHouse;
     this.person = person;
     try (InputStream list =
-        Objects.requireNonNull(OrdinaryWords.class.getResourceAsStream("words.txt"))) {
+        Objects.requireNonNull(AmbiguousLogins.class.getResourceAsStream("words.txt"))) {
       words.addAll(List.of(new String(list.readAllBytes(), UTF_8).split("\\s+", -1)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Each organisation of guesses.sql has one kind of guess, which Setup's lines then correct. */
-class GuessWordsIT {
+class GuessAssumptionsIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -47,7 +47,7 @@ class GuessWordsIT {
   @BeforeAll
   static void insertObjects() throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    try (InputStream in = GuessWordsIT.class.getResourceAsStream("guesses.sql")) {
+    try (InputStream in = GuessAssumptionsIT.class.getResourceAsStream("guesses.sql")) {
       for (String insert : new String(in.readAllBytes(), UTF_8).split(";\n", 0)) {
         database.writer().text(insert, "TSV");
       }
@@ -71,7 +71,7 @@ class GuessWordsIT {
     assertThat(warnings("clone", "dora"))
         .containsExactly("An account that behaves like a robot made 25 changes.");
     assertThat(guesses("clone").readRobots().words())
-        .extracting(Word::name)
+        .extracting(Assumption::name)
         .containsExactly("git:SDK Tools");
     assertThat(Assumptions.read(database.analyst(), filter("clone"), PeopleVisibility.HIDDEN))
         .asString()
@@ -160,7 +160,7 @@ class GuessWordsIT {
     assertThat(warnings("gitea", "dora"))
         .contains("Gitea left out commits of 1 change, which a token lets Hookline fetch.");
     assertThat(guesses("gitea").readPushes().words())
-        .extracting(Word::countText)
+        .extracting(Assumption::countText)
         .containsExactly("1 change");
 
     String fetch =
@@ -195,9 +195,9 @@ class GuessWordsIT {
   private static void follow(String org, String list, String effect) throws IOException {
     ObjectNode catalog =
         (ObjectNode) YAML.readTree(StoredCatalog.document(database.analyst(), org));
-    List<Word> words = words(org, list);
+    List<Assumption> words = words(org, list);
     assertThat(words).isNotEmpty();
-    for (Word word : words) {
+    for (Assumption word : words) {
       assertThat(word.edits()).extracting(CatalogEdit::effect).contains(effect);
       for (CatalogEdit edit : word.edits()) {
         if (edit.effect().equals(effect)) {
@@ -212,7 +212,7 @@ class GuessWordsIT {
     FactStore.updateAll(database.writer());
   }
 
-  private static List<Word> words(String org, String id) {
+  private static List<Assumption> words(String org, String id) {
     return Assumptions.read(database.analyst(), filter(org), PeopleVisibility.VISIBLE)
         .lists()
         .stream()
@@ -222,10 +222,11 @@ class GuessWordsIT {
   }
 
   /** Reads one list at a time, which is faster than all of Setup. */
-  private static GuessWords guesses(String org) {
+  private static GuessAssumptions guesses(String org) {
     CatalogDocument empty = CatalogDocument.read(org, "{}");
-    WordSource source = new WordSource(database.analyst(), filter(org), empty.catalog(), empty);
-    return new GuessWords(source, PeopleVisibility.VISIBLE);
+    AssumptionSource source =
+        new AssumptionSource(database.analyst(), filter(org), empty.catalog(), empty);
+    return new GuessAssumptions(source, PeopleVisibility.VISIBLE);
   }
 
   private static String value(String org, String query) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class WorkflowWordsTest {
+class WorkflowAssumptionsTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -29,6 +29,6 @@ class WorkflowWordsTest {
     "Deploy, setup, false"
   })
   void theNamesSayWhetherItDeploys(String workflow, String job, boolean deploys) {
-    assertThat(WorkflowWords.hint(workflow, job).matches()).isEqualTo(deploys);
+    assertThat(WorkflowAssumptions.hint(workflow, job).matches()).isEqualTo(deploys);
   }
 }

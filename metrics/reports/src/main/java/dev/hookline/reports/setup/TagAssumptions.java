@@ -10,7 +10,7 @@ import dev.hookline.facts.deployment.TagFamily;
 import dev.hookline.facts.deployment.TagPatterns;
 import dev.hookline.facts.deployment.VersionTag;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.RuleWords.Use;
+import dev.hookline.reports.setup.RuleAssumptions.Use;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Lists the families of tags and releases, such as {@code v*} and {@code tokio-*}. */
-record TagWords(WordSource source, DeployedServices deployed) {
+record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
 
   /**
    * Groups the tags that differ only in their numbers; the newest stands for its group. Older tags
@@ -72,23 +72,24 @@ record TagWords(WordSource source, DeployedServices deployed) {
     /** Returns the entry that counts the releases, or the tags if most tags have no release. */
     JsonNode rule(String repository) {
       boolean isReleased = !isCountedByDefault() && 2 * sum("releases") > sum("tags");
-      ObjectNode rule = RuleWords.rule(isReleased ? "release" : "tag", repository);
+      ObjectNode rule = RuleAssumptions.rule(isReleased ? "release" : "tag", repository);
       patterns.forEach(rule.putArray("pattern")::add);
       return rule;
     }
   }
 
-  WordList read() {
+  AssumptionList read() {
     List<ResultRow> rows = source.rows(source.bind(TAGS));
-    RuleWords words = new RuleWords(source, deployed);
+    RuleAssumptions assumptions = new RuleAssumptions(source, deployed);
     new TreeMap<>(rows.stream().collect(groupingBy(row -> row.text("repository"))))
-        .forEach((repository, ownRows) -> add(repository, families(repository, ownRows), words));
-    return WordList.of(
+        .forEach(
+            (repository, ownRows) -> add(repository, families(repository, ownRows), assumptions));
+    return AssumptionList.of(
         "tags",
         "Families of tags",
         "Tags and releases are deployments only if the catalog says so, or in an imported clone."
             + " Pre-releases are not listed.",
-        words.words(),
+        assumptions.toList(),
         rows);
   }
 
@@ -112,14 +113,14 @@ record TagWords(WordSource source, DeployedServices deployed) {
     return families.stream().filter(family -> family.sum("tags") > 0).toList();
   }
 
-  private static void add(String repository, List<Family> families, RuleWords words) {
+  private static void add(String repository, List<Family> families, RuleAssumptions assumptions) {
     for (Family family : families) {
       Use use = new Use(family.name(), "tag", repository, family.sum("tags"));
-      Optional<Catalog.Rule> countingRule = words.findRule(repository, family::isCountedBy);
+      Optional<Catalog.Rule> countingRule = assumptions.findRule(repository, family::isCountedBy);
       if (countingRule.isPresent()) {
-        words.addCounted(use, countingRule.get());
+        assumptions.addCounted(use, countingRule.get());
       } else if (family.isCountedByDefault()) {
-        words.addCountedByDefault(use);
+        assumptions.addCountedByDefault(use);
       } else {
         // A rule turns the default of a clone off, so the edit keeps what that default counts.
         List<JsonNode> rules =
@@ -127,7 +128,7 @@ record TagWords(WordSource source, DeployedServices deployed) {
                 .filter(kept -> kept.equals(family) || kept.isCountedByDefault())
                 .map(kept -> kept.rule(repository))
                 .toList();
-        words.addUncounted(use, /* looksLikeDeployment= */ true, rules);
+        assumptions.addUncounted(use, /* looksLikeDeployment= */ true, rules);
       }
     }
   }

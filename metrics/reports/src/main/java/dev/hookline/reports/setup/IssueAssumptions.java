@@ -6,12 +6,12 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists the types and labels that make an issue an incident, and the ways to close an issue. */
-record IssueWords(WordSource source) {
+record IssueAssumptions(AssumptionSource source) {
 
   /** The kind is the key under incidents. */
   private static final String TYPES =
@@ -36,9 +36,9 @@ record IssueWords(WordSource source) {
       GROUP BY lowerUTF8(word) ORDER BY issues DESC, name LIMIT {limit:UInt32}
       """;
 
-  WordList readTypes() {
+  AssumptionList readTypes() {
     List<ResultRow> rows = source.rows(source.bind(TYPES));
-    return WordList.of(
+    return AssumptionList.of(
         "issue-types",
         "Issue types and labels",
         "An issue that is an incident can fail a deployment."
@@ -47,7 +47,7 @@ record IssueWords(WordSource source) {
         rows);
   }
 
-  WordList readResolutions() {
+  AssumptionList readResolutions() {
     return source.list(
         "resolutions",
         "Resolutions and final statuses",
@@ -56,7 +56,7 @@ record IssueWords(WordSource source) {
         this::resolution);
   }
 
-  private Stream<Word> typeOrLabel(ResultRow row) {
+  private Stream<Assumption> typeOrLabel(ResultRow row) {
     String name = row.text("name");
     boolean isLabel = row.text("kind").equals("labels");
     Catalog.Incidents incidents = source.catalog().incidents();
@@ -88,7 +88,7 @@ record IssueWords(WordSource source) {
             ? source.editor().excludeLast(effect, "incidents", key, incidents.labels(), name)
             : edit(effect, "incidents", key, name, false);
     return Stream.of(
-        Word.of(
+        Assumption.of(
             isLabel ? "label " + name : name,
             row.number("issues"),
             "issue",
@@ -98,13 +98,13 @@ record IssueWords(WordSource source) {
                 : List.of(decision.matches() ? exclude : include)));
   }
 
-  private Word resolution(ResultRow row) {
+  private Assumption resolution(ResultRow row) {
     String name = row.text("name");
     long count = row.number("issues");
     if (row.isTrue("is_duplicate")) {
       Meaning duplicate =
           new Meaning("A duplicate, which never counts.", DecidedBy.PROVIDER, false);
-      return Word.of(name, count, "issue", duplicate, List.of());
+      return Assumption.of(name, count, "issue", duplicate, List.of());
     }
     CatalogEdit drop = edit("Mark it as dropped", "issues", "dropped", name, true);
     CatalogEdit keep = edit("Mark it as done", "issues", "dropped", name, false);
@@ -112,11 +112,11 @@ record IssueWords(WordSource source) {
     if (dropped.decidedBy() == DecidedBy.NOBODY) {
       String text = "Counts as done, because nothing says that the work was dropped.";
       Meaning meaning = new Meaning(text, DecidedBy.NOBODY, true);
-      return Word.of(name, count, "issue", meaning, List.of(drop, keep));
+      return Assumption.of(name, count, "issue", meaning, List.of(drop, keep));
     }
     String text = dropped.matches() ? "The work was dropped." : "The work was done.";
     Meaning meaning = new Meaning(text, dropped.decidedBy(), false);
-    return Word.of(name, count, "issue", meaning, List.of(dropped.matches() ? keep : drop));
+    return Assumption.of(name, count, "issue", meaning, List.of(dropped.matches() ? keep : drop));
   }
 
   private CatalogEdit edit(

@@ -7,14 +7,14 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.RuleWords.Use;
+import dev.hookline.reports.setup.RuleAssumptions.Use;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Lists the workflows and jobs that count as deployments, and those that could. */
-record WorkflowWords(WordSource source, DeployedServices deployed) {
+record WorkflowAssumptions(AssumptionSource source, DeployedServices deployed) {
 
   /** If fewer runs are on the default branch, tags or release branches start the workflow. */
   private static final double MIN_SHARE_ON_DEFAULT_BRANCH = 0.2;
@@ -46,7 +46,7 @@ record WorkflowWords(WordSource source, DeployedServices deployed) {
       LIMIT {limit:UInt32}
       """;
 
-  WordList read() {
+  AssumptionList read() {
     List<String> countedJobs =
         source.catalog().deployments().stream().map(Catalog.Rule::job).distinct().toList();
     List<ResultRow> rows =
@@ -55,18 +55,21 @@ record WorkflowWords(WordSource source, DeployedServices deployed) {
                 .bind(WORKFLOWS)
                 .bind("texts", DEPLOYING_WORKFLOWS.requiredTexts())
                 .bind("jobs", countedJobs));
-    RuleWords words = new RuleWords(source, deployed);
+    RuleAssumptions assumptions = new RuleAssumptions(source, deployed);
     Map<List<String>, Patterns.Decision> hints = new HashMap<>();
     for (ResultRow row : rows) {
       List<String> names = List.of(row.text("workflow"), row.text("job"));
-      add(row, hints.computeIfAbsent(names, unused -> hint(names.get(0), names.get(1))), words);
+      add(
+          row,
+          hints.computeIfAbsent(names, unused -> hint(names.get(0), names.get(1))),
+          assumptions);
     }
-    return WordList.of(
+    return AssumptionList.of(
         "workflows",
         "Deploying workflows",
         "A workflow or job is a deployment only if the catalog names it."
             + " Tests, checks and runs for pull requests are not listed.",
-        words.words(),
+        assumptions.toList(),
         rows);
   }
 
@@ -81,21 +84,21 @@ record WorkflowWords(WordSource source, DeployedServices deployed) {
     return new Patterns.Decision(deploys, DecidedBy.DEFAULT);
   }
 
-  private void add(ResultRow row, Patterns.Decision hint, RuleWords words) {
+  private void add(ResultRow row, Patterns.Decision hint, RuleAssumptions assumptions) {
     String repository = row.text("repository");
     String workflow = row.text("workflow");
     String job = row.text("job");
     String name = job.isEmpty() ? workflow : workflow + ", job " + job;
     Use use = new Use(name, "successful run", repository, row.number("successes"));
     Optional<Catalog.Rule> countingRule =
-        words.findRule(
+        assumptions.findRule(
             repository,
             rule ->
                 rule.by() == Catalog.By.WORKFLOW
                     && rule.name().equals(workflow)
                     && rule.job().equals(job));
     if (countingRule.isPresent()) {
-      words.addCounted(use, countingRule.get());
+      assumptions.addCounted(use, countingRule.get());
       return;
     }
     boolean isOnDefaultBranch =
@@ -105,14 +108,14 @@ record WorkflowWords(WordSource source, DeployedServices deployed) {
             && isOnDefaultBranch
             && !deployed.deploying().contains(repository);
     if (hint.matches() || isLastResort) {
-      ObjectNode rule = RuleWords.rule("workflow", repository).put("name", workflow);
+      ObjectNode rule = RuleAssumptions.rule("workflow", repository).put("name", workflow);
       if (!job.isEmpty()) {
         rule.put("job", job);
       }
       if (isOnDefaultBranch) {
         rule.put("branch", row.text("usual_branch"));
       }
-      words.addUncounted(use, hint.matches(), List.of(rule));
+      assumptions.addUncounted(use, hint.matches(), List.of(rule));
     }
   }
 }

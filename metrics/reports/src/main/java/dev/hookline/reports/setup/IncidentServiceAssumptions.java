@@ -7,13 +7,13 @@ import dev.hookline.facts.catalog.CatalogDefaults;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.reports.panel.Warnings;
 import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.setup.Word.Meaning;
+import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /** Lists the names by which incidents say what they are about, with the services that they fit. */
-record IncidentServiceWords(WordSource source, DeployedServices deployed) {
+record IncidentServiceAssumptions(AssumptionSource source, DeployedServices deployed) {
   private static final int MAX_NAMED_SERVICES = 3;
 
   /**
@@ -52,25 +52,26 @@ record IncidentServiceWords(WordSource source, DeployedServices deployed) {
       ORDER BY max(is_of_exporter AND fits) DESC, countIf(is_of_exporter AND fits) - countIf(NOT is_of_exporter AND NOT fits) DESC, name LIMIT 2
       """;
 
-  WordList read() {
+  AssumptionList read() {
     List<ResultRow> rows = source.rows(source.bind(NAMES).bind("reasons", Warnings.NO_SERVICE));
-    List<Word> words = new ArrayList<>();
+    List<Assumption> assumptions = new ArrayList<>();
     for (ResultRow row : rows) {
       // The rows have the order of the list, and the search for a similar service is slow.
-      words.add(word(row, words.size() < WordList.MAX_WORDS ? edits(row) : List.of()));
+      assumptions.add(
+          assumption(row, assumptions.size() < AssumptionList.MAX_SIZE ? edits(row) : List.of()));
     }
-    return WordList.of(
+    return AssumptionList.of(
         "incidents",
         "Services of incidents",
         "An incident can fail only the deployments of the service that its name fits.",
-        words,
+        assumptions,
         rows);
   }
 
-  private Word word(ResultRow row, List<CatalogEdit> edits) {
+  private Assumption assumption(ResultRow row, List<CatalogEdit> edits) {
     String name =
         row.text("kind").equals("project") ? "project " + row.text("name") : row.text("name");
-    return Word.of(name, row.number("incidents"), "incident", meaning(row), edits);
+    return Assumption.of(name, row.number("incidents"), "incident", meaning(row), edits);
   }
 
   private Meaning meaning(ResultRow row) {

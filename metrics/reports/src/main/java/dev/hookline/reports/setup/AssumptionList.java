@@ -1,0 +1,44 @@
+package dev.hookline.reports.setup;
+
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.query.ResultRow;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The assumptions about one kind of name, such as the environments.
+ *
+ * @param id names the list in a link, such as {@code environments}
+ * @param words the doubtful assumptions first, and then the most frequent names. The field has this
+ *     name in {@code --json}.
+ * @param omitted says which names are left out; empty if none is
+ */
+public record AssumptionList(
+    String id, String title, String about, List<Assumption> words, String omitted) {
+  static final int MAX_SIZE = 30;
+
+  /**
+   * Sorts and cuts a list.
+   *
+   * @param rows what the assumptions were made from; their query may have reached its limit
+   */
+  static AssumptionList of(
+      String id, String title, String about, List<Assumption> words, List<ResultRow> rows) {
+    List<Assumption> listed =
+        words.stream()
+            .sorted(
+                Comparator.comparing((Assumption assumption) -> !assumption.doubtful())
+                    .thenComparingLong(assumption -> -assumption.count())
+                    .thenComparing(Assumption::name))
+            .limit(MAX_SIZE)
+            .toList();
+    String omitted = "";
+    if (words.size() > listed.size()) {
+      omitted = "Listed: %d of %s. ".formatted(listed.size(), Cell.count(words.size(), "name"));
+    }
+    if (rows.size() >= AssumptionSource.MAX_ROWS) {
+      omitted += "The rarest names were not read; choose a shorter period to see them.";
+    }
+    return new AssumptionList(id, title, about, listed, omitted.strip());
+  }
+}
