@@ -47,7 +47,10 @@ final class EventObjects {
     return objects.subList(0, Math.min(objects.size(), Limits.MAX_OBJECTS));
   }
 
-  /** Only GitHub's format tells the state. The events that change the state have no event time. */
+  /**
+   * Returns the event's repository. Only payloads in GitHub's format say whether it is archived.
+   * The events that archive or delete it have no event time, so another time orders their versions.
+   */
   private static Repository repository(ParsedEvent event, Origin ofEvent, String defaultBranch) {
     String change = event.type().equals("repository") ? event.action() : "";
     Instant receivedAt = event.receipt().receivedAt();
@@ -64,8 +67,9 @@ final class EventObjects {
   }
 
   /**
-   * Removes the times that cannot have happened yet. An optional time, such as an end, becomes
-   * unknown. An object that needs the time is dropped, unless the commit graph needs the object.
+   * Handles times that are too far after the event's receipt, as from a wrong clock. An optional
+   * time becomes null. A required time drops its object, unless the time of receipt {@linkplain
+   * #isReplaceable may replace it}. A due date may be in the future.
    */
   private static Optional<ModelObject> withoutFutureTimes(ModelObject object, Instant receivedAt) {
     Map<Column, @Nullable Object> replacements = new HashMap<>();
@@ -75,7 +79,7 @@ final class EventObjects {
           if (value instanceof Instant time
               && EventTimeSource.isFuture(time, receivedAt)
               && !column.name().equals("due_at")) {
-            // Without the time of its merge, a merged pull request would be no change.
+            // A merged pull request counts as a change only if merged_at is set.
             boolean isOptional = column.nullable() && !column.name().equals("merged_at");
             replacements.put(column, isOptional ? null : receivedAt);
           }
@@ -88,7 +92,11 @@ final class EventObjects {
         : Optional.empty();
   }
 
-  /** GitHub gives a release the date of its commit as created_at. */
+  /**
+   * Returns whether an object is kept although this column is in the future. Commits and pushes are
+   * kept, because the commit graph needs them. GitHub copies a release's created_at from its
+   * commit, so the same wrong clock must not drop the release.
+   */
   private static boolean isReplaceable(ModelObject object, Column column) {
     return column.nullable()
         || object instanceof Commit

@@ -88,7 +88,10 @@ final class WebhookEndpoint {
             : Optional.ofNullable(context.header(name));
   }
 
-  /** Keeps a plus sign, which a token may have. Never throws, because a log must not quote it. */
+  /**
+   * Returns a decoded query parameter, and keeps a plus sign, which a token may have. A malformed
+   * value gives empty, because an exception would put the token into the log.
+   */
   static Optional<String> queryParameter(Context context, String name) {
     try {
       return Stream.ofNullable(context.queryString())
@@ -115,7 +118,8 @@ final class WebhookEndpoint {
   }
 
   /**
-   * Reads and handles a request. With invalid headers it takes no permit, and so evicts nothing.
+   * Reads and handles a request. A request with invalid headers takes no permit, so it cannot evict
+   * another request.
    */
   private CompletableFuture<WebhookResponse> process(
       Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {

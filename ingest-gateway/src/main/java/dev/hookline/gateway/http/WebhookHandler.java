@@ -49,7 +49,10 @@ final class WebhookHandler {
   private final GatewayMetrics metrics;
   private final BatchWindow batches = new BatchWindow();
 
-  /** What the records of one request share. A batch logs only its first failure. */
+  /**
+   * The state that all records of one request share. {@code failed} lets a batch log only its first
+   * failure.
+   */
   private record Attempt(Claims claims, Deadline deadline, AtomicBoolean failed) {
     Attempt(Claims claims, Deadline deadline) {
       this(claims, deadline, new AtomicBoolean());
