@@ -19,7 +19,8 @@ COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+# From a small heap, garbage collection takes a third of the CPU under load. Unlike -Xms, a share never exceeds -Xmx.
+ENTRYPOINT ["java", "-Xmx512m", "-XX:InitialRAMPercentage=50", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker

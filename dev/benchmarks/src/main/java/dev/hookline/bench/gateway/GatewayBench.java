@@ -227,6 +227,7 @@ public final class GatewayBench extends Benchmark {
   private ChildProcess startBareServer(DataDirectory directory) {
     List<String> command =
         Jvm.command(
+            "384m", // as the gateway
             "512m",
             DIST.resolve("lib/bench"),
             BareServer.class.getName(),

@@ -13,21 +13,27 @@ import java.util.Map;
 /** Runs one of Hookline's servers as a process, with the same main class as its container. */
 public final class ServerProcess extends ProcessService {
 
-  /** The servers, each with its main class, its heap size, and the path that reports its start. */
+  /**
+   * The servers, each with its main class, its initial and maximum heap, and the path that reports
+   * its start.
+   */
   public enum Program {
-    GATEWAY("dev.hookline.gateway.GatewayMain", "512m", "/readyz"),
-    CONSOLE("dev.hookline.console.ConsoleMain", "256m", "/readyz"),
+    // From a small heap, garbage collection takes a third of the CPU under load.
+    GATEWAY("dev.hookline.gateway.GatewayMain", "384m", "512m", "/readyz"),
+    CONSOLE("dev.hookline.console.ConsoleMain", "64m", "256m", "/readyz"),
     // It holds a repository's whole history: 100,000 pull requests fill 1 GB.
     // Not /readyz: a failing task, such as one with an expired token, must not fail the start.
-    WORKER("dev.hookline.worker.WorkerMain", "2g", "/livez");
+    WORKER("dev.hookline.worker.WorkerMain", "64m", "2g", "/livez");
 
     private final String mainClass;
-    private final String heap;
+    private final String initialHeap;
+    private final String maxHeap;
     private final String healthPath;
 
-    Program(String mainClass, String heap, String healthPath) {
+    Program(String mainClass, String initialHeap, String maxHeap, String healthPath) {
       this.mainClass = mainClass;
-      this.heap = heap;
+      this.initialHeap = initialHeap;
+      this.maxHeap = maxHeap;
       this.healthPath = healthPath;
     }
 
@@ -79,9 +85,15 @@ public final class ServerProcess extends ProcessService {
         program == Program.WORKER
             ? launch.environment().getOrDefault("HOOKLINE_WORKER_HEAP", "")
             : "";
-    String heap = configuredHeap.isBlank() ? program.heap : configuredHeap.strip();
+    String maxHeap = configuredHeap.isBlank() ? program.maxHeap : configuredHeap.strip();
     List<String> command =
-        Jvm.command(heap, launch.lib(), program.mainClass, "--config", launch.config().toString());
+        Jvm.command(
+            program.initialHeap,
+            maxHeap,
+            launch.lib(),
+            program.mainClass,
+            "--config",
+            launch.config().toString());
     return ChildProcess.builder(name(), command)
         .environment(launch.environment())
         .log(log())

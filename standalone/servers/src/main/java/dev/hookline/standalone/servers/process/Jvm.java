@@ -48,11 +48,13 @@ public final class Jvm {
   /**
    * The command line of a process whose class path is a directory of jars.
    *
-   * @param heap the maximum, such as {@code 512m}. The heap starts small and grows on demand.
+   * @param initialHeap a size such as {@code 64m}, from which the heap grows on demand
    */
-  public static List<String> command(String heap, Path lib, String... mainAndArguments) {
+  public static List<String> command(
+      String initialHeap, String maxHeap, Path lib, String... mainAndArguments) {
     List<String> command =
-        new ArrayList<>(List.of(installedJava().toString(), "-Xms64m", "-Xmx" + heap));
+        new ArrayList<>(
+            List.of(installedJava().toString(), "-Xms" + initialHeap, "-Xmx" + maxHeap));
     command.addAll(options());
     command.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     command.addAll(List.of(mainAndArguments));
