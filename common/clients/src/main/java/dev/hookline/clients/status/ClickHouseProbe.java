@@ -16,10 +16,12 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   /** The alert HooklineDiskNearlyFull has the same limit. */
   private static final double MIN_FREE_DISK_SHARE = 0.1;
 
+  /** Unlike max(), ORDER BY with LIMIT uses the skip index. */
   private static final String STORED =
       """
-      SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
-        countIf(payload_size > 1024 * 1024) AS too_large,
+      WITH (SELECT received_at FROM internal_events_unmerged ORDER BY received_at DESC LIMIT 1) AS newest
+      SELECT count() AS rows, greatest(0, ifNull(dateDiff('second', newest, now64(3)), 0)) AS age,
+        (SELECT count() FROM internal_events_unmerged WHERE payload_size > 1024 * 1024) AS too_large,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
         (SELECT count() FROM v_rejected_events WHERE state = 'open' AND reason = 'identity_conflict') AS conflicts,
         (SELECT sum(missing) FROM v_completeness) AS missing,
