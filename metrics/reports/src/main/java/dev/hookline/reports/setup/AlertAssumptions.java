@@ -38,7 +38,7 @@ public final class AlertAssumptions {
   private final Map<Value, Long> environments = new HashMap<>();
   private final Map<Value, Long> names = new HashMap<>();
 
-  /** Counts the names of the filter's organisation and period. */
+  /** Counts the alerts of the filter's organisation and period. */
   public AlertAssumptions(ClickHouseClient clickhouse, PanelFilter filter) {
     this(AssumptionSource.read(clickhouse, filter));
   }

@@ -123,8 +123,7 @@ public final class PersonSearch {
   }
 
   private List<Term> terms(Request request) {
-    AmbiguousLogins ordinaryWords =
-        new AmbiguousLogins(clickHouse, payloads, originByString.keySet());
+    AmbiguousLogins ambiguous = new AmbiguousLogins(clickHouse, payloads, originByString.keySet());
     List<String> words = request.words().stream().map(Term::normalize).toList();
     List<String> everywhere = request.everywhere().stream().map(Term::normalize).toList();
     List<Term> terms = new ArrayList<>();
@@ -135,7 +134,7 @@ public final class PersonSearch {
                   && !everywhere.contains(text)
                   && (words.contains(text)
                       || !identifying.contains(text)
-                      || ordinaryWords.contains(text));
+                      || ambiguous.contains(text));
           terms.add(new Term(text, isWord, origin));
         });
     return terms;
