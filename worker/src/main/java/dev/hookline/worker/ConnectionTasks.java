@@ -91,8 +91,7 @@ final class ConnectionTasks implements PeriodicTask {
     Supplier<PeriodicTask> imports = () -> exclusive(connection, importTask(connection));
     runners.add(new TaskRunner("import" + suffix, imports, ImportTask.POLL_INTERVAL));
     if (connection.hasWebhook()) {
-      Supplier<PeriodicTask> task =
-          () -> exclusive(connection, new ReconcileTask(config, connection, job));
+      Supplier<PeriodicTask> task = () -> exclusive(connection, reconcileTask(connection));
       runners.add(new TaskRunner("reconcile" + suffix, task, config.reconcile().interval()));
     }
     if (connection.api() instanceof ApiConfig.GitHub github) {
@@ -108,6 +107,17 @@ final class ConnectionTasks implements PeriodicTask {
     return connection.api() instanceof ApiConfig.GitLab
         ? new ExclusiveTask(lock, config.reconcile().interval(), task)
         : task;
+  }
+
+  /**
+   * Named repositories replace the search for hooks, so they must not reach another organisation.
+   */
+  private PeriodicTask reconcileTask(ApiConnection connection) {
+    List<String> repositories =
+        removedSettings.covers(connection.key().org())
+            ? config.reconcile().repositories()
+            : List.of();
+    return new ReconcileTask(config, connection, repositories, job);
   }
 
   private PeriodicTask importTask(ApiConnection connection) {

@@ -25,7 +25,9 @@ final class ReconcileTask implements PeriodicTask {
   private final Run run;
   private String warning = "";
 
-  ReconcileTask(WorkerConfig config, ApiConnection connection, JobWait job) {
+  /** Creates the task. It always checks the hooks of the given repositories at GitHub. */
+  ReconcileTask(
+      WorkerConfig config, ApiConnection connection, List<String> repositories, JobWait job) {
     String org = connection.key().org();
     ClickHouseClient writer = config.requireWriter();
     if (connection.api() instanceof ApiConfig.GitLab gitlab) {
@@ -35,7 +37,6 @@ final class ReconcileTask implements PeriodicTask {
     } else {
       ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();
       GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
-      List<String> repositories = config.reconcile().repositories();
       run = () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
   }

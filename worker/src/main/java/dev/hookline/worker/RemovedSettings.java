@@ -52,18 +52,23 @@ record RemovedSettings(Optional<String> org, List<String> providers) {
         || !environment.getOrDefault(variable + "_FILE", "").isEmpty();
   }
 
+  /** Returns whether the settings name this organisation, or none. */
+  boolean covers(String name) {
+    return org.map(name::equals).orElse(true);
+  }
+
   /** Names each provider that lacks a connection. The text is empty if all are connected. */
   String warning(Set<ConnectionStore.Key> connections) {
     List<String> unconnected = new ArrayList<>(providers);
     for (ConnectionStore.Key key : connections) {
-      if (org.isEmpty() || org.get().equals(key.org())) {
+      if (covers(key.org())) {
         unconnected.remove(key.source());
       }
     }
     if (unconnected.isEmpty()) {
       return "";
     }
-    return "missed deliveries of %s are not recovered: since 0.4.0, the worker takes no provider from variables or apis.yaml; run 'hookline connect %s', or see docs/connect/providers.md#write-a-connection-by-hand"
+    return "missed deliveries of %s are not recovered: since 0.4.0, the worker takes no provider from variables or apis.yaml; to keep your webhook, see docs/connect/providers.md#write-a-connection-by-hand; for a new one, run 'hookline connect %s ORG --url URL'"
         .formatted(String.join(" and ", unconnected), unconnected.get(0));
   }
 }

@@ -97,8 +97,7 @@ public record WorkerConfig(
    *
    * @param apis only read by {@link RemovedSettings}
    * @param interval between two runs
-   * @param repositories the repositories whose own hooks are always checked, in each connected
-   *     GitHub
+   * @param repositories the repositories whose own hooks are always checked
    * @param gitlabSecret only read by {@link RemovedSettings}
    */
   public record Reconcile(

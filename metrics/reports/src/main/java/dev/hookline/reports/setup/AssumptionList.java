@@ -9,8 +9,8 @@ import java.util.List;
  * The assumptions about one kind of name, such as the environments.
  *
  * @param id names the list in a link, such as {@code environments}
- * @param words the doubtful assumptions first, and then the most frequent names. The field has this
- *     name in {@code --json}.
+ * @param words the doubtful assumptions first, and then the most frequent names. The page Setup
+ *     calls the names "your words".
  * @param omitted says which names are left out; empty if none is
  */
 public record AssumptionList(
