@@ -19,12 +19,13 @@ import org.junit.jupiter.api.Test;
 /** Users compile their jobs against the public types of this package. */
 class PublicApiTest {
   private static final String PACKAGE = ClickHouseSink.class.getPackageName() + ".";
+  private static final Path TARGET = Releases.ofCheckout().root().resolve("sink-clickhouse/target");
   private static final String FILE = "sink-api.txt";
 
   @Test
   void everyReleasedSignatureStillExists() throws Exception {
     Set<String> current = signatures();
-    Files.write(Path.of("target", FILE), current); // dev/releases/freeze copies this file.
+    Files.write(TARGET.resolve(FILE), current); // dev/releases/freeze copies this file.
 
     Set<String> released = new TreeSet<>();
     for (Path release : Releases.ofCheckout().directories()) {
@@ -40,7 +41,7 @@ class PublicApiTest {
 
   private static Set<String> signatures() throws IOException, ClassNotFoundException {
     Set<String> signatures = new TreeSet<>();
-    Path directory = Path.of("target/classes", PACKAGE.replace('.', '/'));
+    Path directory = TARGET.resolve("classes").resolve(PACKAGE.replace('.', '/'));
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.class")) {
       for (Path file : files) {
         Class<?> type =
