@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs {@code ./hookline test} with the real launcher, in a checkout with one small module. Maven
  * and the linters are stubs.
  */
+@Tag("bulk")
 class TestCommandTest {
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
   private static final String TESTS =

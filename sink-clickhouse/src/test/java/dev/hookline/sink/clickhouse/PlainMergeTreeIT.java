@@ -1,10 +1,12 @@
 package dev.hookline.sink.clickhouse;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Every crash point again. For these classes, {@link ServerAndProxy} makes plain MergeTree tables.
  */
+@Tag("bulk")
 class PlainMergeTreeIT {
   @Nested
   class Tasks extends ExactlyOnceIT {}
