@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -42,13 +43,7 @@ public final class DetachedSupervisor {
     Home home = new Home(context.home());
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     List<String> command =
-        List.of(
-            "setsid",
-            Jvm.JAVA.toString(),
-            "-Xms32m",
-            "-Xmx256m",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
+        javaCommand(
             "-Dhookline.root=" + context.root(),
             "-Dhookline.dist=" + context.dist(),
             "-cp",
@@ -72,6 +67,15 @@ public final class DetachedSupervisor {
     } catch (IOException e) {
       throw HooklineException.error("cannot start the supervisor: " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the command line of the supervisor's JVM, in a new session. */
+  static List<String> javaCommand(String... arguments) {
+    List<String> command = new ArrayList<>(List.of("setsid", Jvm.JAVA.toString()));
+    command.addAll(List.of("-Xms32m", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(Jvm.REQUIRED_OPTIONS);
+    command.addAll(List.of(arguments));
+    return command;
   }
 
   /**

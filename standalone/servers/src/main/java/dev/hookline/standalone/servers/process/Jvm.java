@@ -17,6 +17,17 @@ public final class Jvm {
   private static final String QUICK_START =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
+  /** The options that every process needs, also a supervisor. The launcher repeats them. */
+  public static final List<String> REQUIRED_OPTIONS =
+      List.of(
+          "-XX:-UseBASE64Intrinsics", // CVE-2026-114938, before Java 17.0.21.1
+          // Kafka does not start in a Turkish locale, where the lower case of I is not i.
+          "-Duser.language=en",
+          "-Duser.country=US",
+          // By default Java starts a process through its program jspawnhelper. After an update of
+          // Java, that program is gone or rejects this JVM.
+          "-Djdk.lang.Process.launchMechanism=FORK");
+
   private Jvm() {}
 
   /** Returns {@link #JAVA}. If an update has removed its folder, returns the PATH's Java. */
@@ -34,12 +45,7 @@ public final class Jvm {
   public static List<String> options() {
     List<String> options =
         new ArrayList<>(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
-    options.add("-XX:-UseBASE64Intrinsics"); // CVE-2026-114938, before Java 17.0.21.1
-    // Kafka does not start in a Turkish locale, where the lower case of I is not i.
-    options.addAll(List.of("-Duser.language=en", "-Duser.country=US"));
-    // By default Java starts a process through its program jspawnhelper. After an update of Java,
-    // that program is gone or rejects this JVM.
-    options.add("-Djdk.lang.Process.launchMechanism=FORK");
+    options.addAll(REQUIRED_OPTIONS);
     String configured = System.getenv().getOrDefault("HOOKLINE_JVM_OPTIONS", "").strip();
     options.addAll(List.of((configured.isEmpty() ? QUICK_START : configured).split("\\s+")));
     return options;
