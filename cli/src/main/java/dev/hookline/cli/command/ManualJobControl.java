@@ -6,6 +6,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -54,15 +55,21 @@ record ManualJobControl(
   @Override
   public void startWithoutState() throws InterruptedException {
     print.accept("Remove the job's checkpoints now, and start it without state.");
-    await(
-        "started",
-        timeout,
-        () -> isActive() && (flink.latestCheckpoint().value().isPresent() || hasRestored()));
-    if (hasRestored()) {
+    await("started", timeout, () -> isActive() && hasCheckpointedWithoutState());
+  }
+
+  /** Takes both facts from one response, so that a failed request cannot hide a restore. */
+  private boolean hasCheckpointedWithoutState() {
+    Optional<FlinkClient.Checkpoints> checkpoints = flink.checkpoints().value();
+    if (checkpoints.isEmpty()) {
+      return false;
+    }
+    if (checkpoints.get().restored()) {
       throw HooklineException.error(
           "the job has restored a checkpoint, so it may skip missing events. Run 'hookline recover'"
               + " again, and remove the checkpoints before the start");
     }
+    return checkpoints.get().completed() > 0;
   }
 
   /** A stopped JobManager does not respond, but neither does a wrong address. */
@@ -78,10 +85,6 @@ record ManualJobControl(
 
   private boolean isActive() {
     return flink.job().value().filter(job -> !ENDED.contains(job.state())).isPresent();
-  }
-
-  private boolean hasRestored() {
-    return flink.restoredFrom().value().isPresent();
   }
 
   private void await(String state, Duration limit, BooleanSupplier condition)

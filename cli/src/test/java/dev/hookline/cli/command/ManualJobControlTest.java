@@ -14,6 +14,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +24,8 @@ class ManualJobControlTest {
 
   private final List<String> printed = new ArrayList<>();
   private volatile String state = "RUNNING";
+  private final AtomicInteger requestsUntilFailure = new AtomicInteger();
+  private volatile String counts = "{}";
   private volatile String latest = "{}";
   private long nanos;
   private HttpServer flink;
@@ -34,11 +37,11 @@ class ManualJobControlTest {
     flink.createContext(
         "/",
         exchange -> {
-          String json = "{'jobs': [{'jid': '1', 'state': '%s'}], 'latest': %s}";
-          exchange.sendResponseHeaders(200, 0);
+          String json = "{'jobs': [{'jid': '1', 'state': '%s'}], 'counts': %s, 'latest': %s}";
+          exchange.sendResponseHeaders(requestsUntilFailure.decrementAndGet() == 0 ? 503 : 200, 0);
           exchange
               .getResponseBody()
-              .write(json.formatted(state, latest).replace('\'', '"').getBytes(UTF_8));
+              .write(json.formatted(state, counts, latest).replace('\'', '"').getBytes(UTF_8));
           exchange.close();
         });
     flink.start();
@@ -104,7 +107,19 @@ class ManualJobControlTest {
     assertThatThrownBy(job::startWithoutState).hasMessageContaining("not started within 60 s");
     latest = "{'restored': {'external_path': 'file:/chk-1'}}";
     assertThatThrownBy(job::startWithoutState).hasMessageContaining("has restored a checkpoint");
-    latest = "{'completed': {'id': 1}}";
+    counts = "{'completed': 1}";
+    latest = "{'completed': {'id': 1}, 'restored': null}";
     job.startWithoutState();
+  }
+
+  @Test
+  void aFailedRequestDoesNotHideARestoredCheckpoint() {
+    counts = "{'completed': 1}";
+    latest = "{'completed': {'id': 2}, 'restored': {'external_path': 'file:/chk-1'}}";
+
+    for (int failingRequest = 1; failingRequest <= 6; failingRequest++) {
+      requestsUntilFailure.set(failingRequest);
+      assertThatThrownBy(job::startWithoutState).hasMessageContaining("has restored a checkpoint");
+    }
   }
 }

@@ -62,8 +62,9 @@ public record FlinkClient(URI base, Duration timeout) {
    * @param completed the number of completed checkpoints
    * @param statuses the status of the last ten, by checkpoint id: {@code IN_PROGRESS}, {@code
    *     COMPLETED} or {@code FAILED}
+   * @param restored whether the job has restored a checkpoint or a savepoint
    */
-  public record Checkpoints(long completed, Map<Long, String> statuses) {}
+  public record Checkpoints(long completed, Map<Long, String> statuses, boolean restored) {}
 
   /**
    * A completed checkpoint.
@@ -139,7 +140,8 @@ public record FlinkClient(URI base, Duration timeout) {
         () -> {
           Job job = newestJob();
           if (!job.allTasksRunning()) {
-            throw new IOException("the job is " + job.state() + whyNotRunning(job));
+            String state = job.state().equals("RUNNING") ? "starting its tasks" : job.state();
+            throw new IOException("the job is " + state + whyNotRunning(job));
           }
           return job;
         });
@@ -162,7 +164,8 @@ public record FlinkClient(URI base, Duration timeout) {
           for (JsonNode checkpoint : response.path("history")) {
             statuses.put(checkpoint.path("id").asLong(), checkpoint.path("status").asText());
           }
-          return new Checkpoints(response.at("/counts/completed").asLong(), statuses);
+          boolean restored = response.path("latest").hasNonNull("restored");
+          return new Checkpoints(response.at("/counts/completed").asLong(), statuses, restored);
         });
   }
 

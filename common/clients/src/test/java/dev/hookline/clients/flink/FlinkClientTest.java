@@ -83,6 +83,12 @@ class FlinkClientTest {
   }
 
   @Test
+  void aJobWhoseTasksAreStartingIsNotCalledRunning() {
+    overview("RUNNING", 2);
+    assertThat(client.runningJob()).isEqualTo(FlinkResult.none("the job is starting its tasks"));
+  }
+
+  @Test
   void anOldFailureIsNotWhyAJobWasStopped() {
     server.stub(
         "/jobs/j1/exceptions",
@@ -142,7 +148,7 @@ class FlinkClientTest {
                                 "state_size":99},
                    "restored":{"id":3,"external_path":"file:/s/savepoint-1"}}}""");
     assertThat(client.checkpoints())
-        .isEqualTo(FlinkResult.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"))));
+        .isEqualTo(FlinkResult.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"), true)));
     assertThat(client.latestCheckpoint())
         .isEqualTo(
             FlinkResult.of(
