@@ -1,5 +1,6 @@
 package dev.hookline.standalone.servers.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.launch.CommandOutput;
@@ -18,5 +19,12 @@ class JvmTest {
 
     assertThat(CommandOutput.of(directory, Duration.ofMinutes(5), command).text())
         .contains("user.language = en");
+  }
+
+  @Test
+  void theLauncherHasTheRequiredOptions() {
+    assertThat(Path.of(System.getProperty("hookline.root"), "hookline"))
+        .content(UTF_8)
+        .contains(Jvm.REQUIRED_OPTIONS);
   }
 }
