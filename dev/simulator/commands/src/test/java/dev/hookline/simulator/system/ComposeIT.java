@@ -62,6 +62,7 @@ class ComposeIT {
   @Test
   void whatWasAcknowledgedIsCountedOnceThroughKillsAndANewStartOfAll() throws Exception {
     compose.run(UP, "up", "--detach", "--build");
+    compose.run(UP, "build", "simulator"); // 'up' builds no service of a profile.
     awaitPassed();
     hookline("demo", "--events", "300");
     await("every container is healthy")
