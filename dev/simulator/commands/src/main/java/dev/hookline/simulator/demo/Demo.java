@@ -96,12 +96,12 @@ public final class Demo {
    */
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
-    if (installation.worker().isPresent()) {
+    DemoText.proof(terminal, report);
+    if (report.exitCode() == 0 && installation.worker().isPresent()) {
       // For an hour, the worker would keep the findings of the first few events.
       terminal.log("waiting for the worker to compute the metrics");
       awaitFacts(installation, ORG);
     }
-    DemoText.proof(terminal, report);
     terminal.result(report.json());
     return report.exitCode();
   }
