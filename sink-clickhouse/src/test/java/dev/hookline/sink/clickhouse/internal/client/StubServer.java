@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A minimal HTTP server for responses that a healthy ClickHouse cannot be made to give: too many
@@ -37,6 +38,7 @@ public final class StubServer implements AutoCloseable {
   }
 
   private final ServerSocket serverSocket;
+  private final Thread acceptor;
   private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -49,7 +51,7 @@ public final class StubServer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    daemon(this::accept);
+    acceptor = daemon(this::accept);
   }
 
   /** Such as {@code http://127.0.0.1:18123}. */
@@ -202,19 +204,24 @@ public final class StubServer implements AutoCloseable {
     return null;
   }
 
-  private static void daemon(Runnable work) {
+  private static Thread daemon(Runnable work) {
     Thread thread = new Thread(work, "stub-clickhouse");
     thread.setDaemon(true);
     thread.start();
+    return thread;
   }
 
   @Override
   public void close() {
     try {
       serverSocket.close();
+      // The port stays open until the blocked accept() has returned.
+      TimeUnit.MINUTES.timedJoin(acceptor, 1);
       for (Socket socket : sockets) {
         socket.close();
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
