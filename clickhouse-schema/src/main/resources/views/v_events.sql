@@ -1,4 +1,8 @@
 -- Every event, once, without its payload.
 -- It reads as the auditor, because the analyst cannot read the table: see V002__users.sql.
+-- With enable_analyzer = 0, ClickHouse copies a reader's WHERE into the view, where its subqueries would run as the
+-- definer. It does not do that if the WITH clause has a stateful function. The alias is never evaluated, and the
+-- query plan still pushes filters down. Every view with a definer needs this line: see DefinerViewsIT.
 CREATE VIEW ${database}.v_events DEFINER = hookline_auditor SQL SECURITY DEFINER AS
+WITH rowNumberInBlock() AS no_predicate_rewrite
 SELECT * EXCEPT (payload) FROM ${database}.normalized_events FINAL;

@@ -3,6 +3,8 @@ CREATE VIEW ${database}.v_rejected_events
 (
     state String COMMENT 'open, or else replayed or dropped, as hookline rejects decided'
 ) DEFINER = hookline_auditor SQL SECURITY DEFINER AS
+-- v_events.sql explains this line.
+WITH rowNumberInBlock() AS no_predicate_rewrite
 SELECT
     * EXCEPT (payload),
     multiIf(

@@ -43,7 +43,8 @@ final class UsersXml {
             + Template.read("clickhouse/V002__users.sql")
             + Template.read("clickhouse/V029__settings_of_users.sql")
             + Template.read("clickhouse/V032__own_tables_and_users.sql")
-            + Template.read("clickhouse/V038__disk_limits_of_users.sql");
+            + Template.read("clickhouse/V038__disk_limits_of_users.sql")
+            + Template.read("clickhouse/V044__constant_filters_of_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(
