@@ -22,13 +22,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -52,12 +50,6 @@ public final class ClickHouseClient {
   /** Lets the server report its own timeout before the socket times out. */
   private static final Duration NETWORK_MARGIN = Duration.ofSeconds(2);
 
-  /** UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
-  private static final Pattern AUTHENTICATION_FAILED =
-      Pattern.compile("Code: (192|193|194|516)\\b");
-
-  private static final Set<Integer> PROXY_STATUSES = Set.of(413, 414, 502, 503, 504);
-
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final URI url;
@@ -66,6 +58,7 @@ public final class ClickHouseClient {
   private final String database;
   private final Duration timeout;
   private final Map<String, String> commonSettings;
+  private final boolean hasServerTimeout;
   private final Semaphore querySlots = new Semaphore(MAX_CONCURRENT_QUERIES, true);
 
   /** Reads exactly one row of a result in RowBinary. */
@@ -86,7 +79,7 @@ public final class ClickHouseClient {
    */
   public ClickHouseClient(
       URI url, String user, String password, String database, Duration timeout) {
-    this(url, user, password, database, timeout, Map.of());
+    this(url, user, password, database, timeout, Map.of(), /* hasServerTimeout= */ false);
   }
 
   private ClickHouseClient(
@@ -95,7 +88,9 @@ public final class ClickHouseClient {
       String password,
       String database,
       Duration timeout,
-      Map<String, String> commonSettings) {
+      Map<String, String> commonSettings,
+      boolean hasServerTimeout) {
+    this.hasServerTimeout = hasServerTimeout;
     this.commonSettings = commonSettings;
     this.url = url;
     this.user = user;
@@ -106,12 +101,23 @@ public final class ClickHouseClient {
 
   /** Returns a client of the same user with another timeout for one statement. */
   public ClickHouseClient withTimeout(Duration timeout) {
-    return new ClickHouseClient(url, user, password, database, timeout, commonSettings);
+    return new ClickHouseClient(
+        url, user, password, database, timeout, commonSettings, hasServerTimeout);
+  }
+
+  /**
+   * Returns a client whose timeout the server enforces too. Otherwise a statement of the writer
+   * goes on after its client has given up, beside the retry.
+   */
+  public ClickHouseClient withServerTimeout() {
+    return new ClickHouseClient(
+        url, user, password, database, timeout, commonSettings, /* hasServerTimeout= */ true);
   }
 
   /** Returns a client of the same user that sends these query settings with every statement. */
   public ClickHouseClient withSettings(Map<String, String> settings) {
-    return new ClickHouseClient(url, user, password, database, timeout, Map.copyOf(settings));
+    return new ClickHouseClient(
+        url, user, password, database, timeout, Map.copyOf(settings), hasServerTimeout);
   }
 
   /** Returns the address of the server. */
@@ -329,6 +335,9 @@ public final class ClickHouseClient {
       HttpEntity entity, String format, Map<String, String> settings) {
     Map<String, String> arguments = new TreeMap<>(commonSettings);
     arguments.putAll(settings);
+    if (hasServerTimeout) {
+      arguments.putIfAbsent("max_execution_time", Long.toString(timeout.toSeconds()));
+    }
     // With these two settings a failure has an error status, instead of a truncated 200.
     arguments.putIfAbsent("wait_end_of_query", "1");
     arguments.put("http_write_exception_in_output_format", "0");
@@ -351,27 +360,12 @@ public final class ClickHouseClient {
         return response;
       }
       try (InputStream body = response.body()) {
-        throw failure(response, new String(body.readNBytes(MAX_ERROR_BYTES), UTF_8).strip());
+        String error = new String(body.readNBytes(MAX_ERROR_BYTES), UTF_8).strip();
+        throw ClickHouseException.ofResponse(url, user, response, error);
       }
     } catch (IOException e) {
       throw unreachable(e);
     }
-  }
-
-  private ClickHouseException failure(Http.StreamedResponse response, String error) {
-    if (PROXY_STATUSES.contains(response.status())
-        && !response.headers().containsKey("x-clickhouse-exception-code")) {
-      return ClickHouseException.unavailable(
-          "the proxy of ClickHouse at %s responded with HTTP %d; see docs/install/servers.md#behind-a-proxy"
-              .formatted(url, response.status()),
-          null);
-    }
-    if (AUTHENTICATION_FAILED.matcher(error).lookingAt()) {
-      return ClickHouseException.unavailable(
-          "ClickHouse at %s: authentication failed for user %s: %s".formatted(url, user, error),
-          null);
-    }
-    return ClickHouseException.rejected(error);
   }
 
   private ClickHouseException truncated(String detail, @Nullable IOException cause) {

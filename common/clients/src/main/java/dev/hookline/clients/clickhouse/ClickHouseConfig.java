@@ -55,6 +55,7 @@ public record ClickHouseConfig(
   /** Creates a client that may write, if its password is set. */
   public Optional<ClickHouseClient> writer() {
     return writerPassword.map(
-        password -> new ClickHouseClient(url, WRITER, password.reveal(), database));
+        password ->
+            new ClickHouseClient(url, WRITER, password.reveal(), database).withServerTimeout());
   }
 }

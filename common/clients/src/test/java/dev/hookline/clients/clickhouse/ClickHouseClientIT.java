@@ -48,6 +48,20 @@ class ClickHouseClientIT {
     }
   }
 
+  @Test
+  void theServerEndsAStatementThatItsClientWouldAbandon() {
+    ClickHouseClient limited =
+        client.withServerTimeout().withSettings(Map.of()).withTimeout(Duration.ofSeconds(1));
+    String endless = "SELECT max(number) AS endless FROM system.numbers";
+
+    assertThatThrownBy(() -> limited.text(endless, "TSV")).isInstanceOf(ClickHouseException.class);
+
+    Sql running = Sql.of("SELECT query FROM system.processes WHERE query = {query:String}");
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> client.strings(running.bind("query", endless)).isEmpty());
+  }
+
   /** The value does not fit into a URL, and the statement does not fit into one field of a form. */
   @Test
   void aLongValueAndALongStatementArriveInTheBody() {
