@@ -108,6 +108,12 @@ public final class AuditQueries {
     return query(file("stored_offsets"));
   }
 
+  /** Selects the size in bytes of the stored payloads within the audited offsets. */
+  public Sql payloadBytes() {
+    return query(
+        "SELECT sumIf(payload_size, NOT payload.null) FROM normalized_events WHERE ${in_range}");
+  }
+
   /** Selects the events within the audited offsets, after FINAL, each as an {@link EventRow}. */
   public Sql eventRows() {
     return query("SELECT ${event_columns} FROM v_events WHERE ${in_range}");

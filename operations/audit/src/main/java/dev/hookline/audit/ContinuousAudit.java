@@ -31,6 +31,9 @@ public final class ContinuousAudit implements AutoCloseable {
   /** The maximum number of records of one audit. */
   private static final int MAX_RECORDS = 100_000;
 
+  /** The maximum size of the payloads of one audit, which ClickHouse hashes in one statement. */
+  private static final long MAX_PAYLOAD_BYTES = 1L << 30;
+
   /** How many audited records of each partition are read again. Not every record has a row. */
   private static final int RECHECKED_RECORDS = 20;
 
@@ -111,7 +114,7 @@ public final class ContinuousAudit implements AutoCloseable {
       return Optional.empty();
     }
     position = rewindIfTruncated(position, all);
-    OffsetRanges offsets = position.next(all, committed, maxRecords);
+    OffsetRanges offsets = nextOffsets(position, all, committed);
     Instant until = firstUnaudited(offsets, all, startedAt);
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
@@ -124,6 +127,21 @@ public final class ContinuousAudit implements AutoCloseable {
             .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report);
+  }
+
+  private OffsetRanges nextOffsets(
+      AuditPosition position, OffsetRanges all, Map<Integer, Long> committed) {
+    OffsetRanges offsets = position.next(all, committed, maxRecords);
+    for (int records = maxRecords / 2; records > 0 && isTooLarge(offsets); records /= 2) {
+      offsets = position.next(all, committed, records);
+    }
+    return offsets;
+  }
+
+  private boolean isTooLarge(OffsetRanges offsets) {
+    return offsets.size() > 0
+        && connections.clickHouse().one(new AuditQueries(offsets).payloadBytes(), Long.class)
+            > MAX_PAYLOAD_BYTES;
   }
 
   /**

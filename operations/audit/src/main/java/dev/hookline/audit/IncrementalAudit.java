@@ -26,14 +26,12 @@ final class IncrementalAudit {
 
   /**
    * In exact mode FINAL also reads every range that overlaps a selected one, and a small new part
-   * overlaps its whole month. Hidden duplicates are looked up by key instead. The time limit equals
-   * the client's timeout, so that an abandoned query ends before its retry starts.
+   * overlaps its whole month. Hidden duplicates are looked up by key instead.
    */
   static final Map<String, String> SETTINGS =
       Map.of(
           "use_skip_indexes_if_final", "1",
           "use_skip_indexes_if_final_exact_mode", "0",
-          "max_execution_time", "300",
           "max_threads", "2");
 
   private static final int MAX_SCOPES = 5;

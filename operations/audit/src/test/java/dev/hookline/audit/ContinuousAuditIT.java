@@ -53,6 +53,19 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
+  void anAuditTakesFewerRecordsIfTheirPayloadsAreLarge() throws Exception {
+    run(
+        "ALTER TABLE normalized_events UPDATE payload_size = 500000000 WHERE payload IS NOT NULL SETTINGS mutations_sync = 2");
+
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 2 * 4)) {
+      // The sizes now differ from the hourly counts, and only a repeated difference is stored.
+      AuditReport report = audit.poll().orElse(null);
+      report = report == null ? audit.poll().orElseThrow() : report;
+      assertThat(report.offsets().ranges().get(0)).isEqualTo(new Range(0, 2));
+    }
+  }
+
+  @Test
   void aHoleAfterTheGoodAuditOfARestoredCopyIsFoundBeforeTheNextAuditIsDue() throws Exception {
     commit(1, 0);
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
