@@ -2,6 +2,7 @@ package dev.hookline.schema.typed;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.SettingException;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,12 +18,25 @@ final class ColumnTypes {
 
   private static final String IS_NUMBER =
       "match(${text}, '^[-+]?[0-9]*[.]?[0-9]+([eE][-+]?[0-9]{1,3})?$')";
-  private static final String EXACT_NUMBER =
-      "toDecimal256OrNull(if(${is_number}, ${text}, NULL), 38)";
+
+  /** ClickHouse cuts a number off at the scale, which would make a tiny fraction look whole. */
   private static final String INTEGER =
-      "accurateCastOrNull(toInt256(if(${number} = trunc(${number}), ${number}, NULL)), '%s')";
+      """
+      accurateCastOrNull(toInt256(if(${number} = trunc(${number})
+          AND NOT match(${text}, '[.][0-9]{38}0*[1-9]|[1-9].*[eE]-'), ${number}, NULL)), '%s')""";
+
+  /** A cast checks only the range of the underlying integer, and not the precision. */
+  private static final String ROUNDED_DECIMAL =
+      """
+      CAST(toString(if(abs(round(${number}, %1$d)) < toDecimal256('1e%2$d', 0), round(${number}, %1$d), NULL)),
+          'Nullable(%3$s)')""";
+
+  /** ClickHouse makes too large a number infinite, and too small a number 0. */
   private static final String FLOAT =
-      "ifNotFinite(toFloat64OrNull(if(${is_number}, ${text}, NULL)), NULL)";
+      """
+      ifNotFinite(toFloat64OrNull(if(${is_number}
+          AND NOT (toFloat64OrNull(${text}) = 0 AND match(${text}, '^[^eE]*[1-9]')), ${text}, NULL)), NULL)""";
+
   private static final String BOOL =
       "multiIf(lower(${text}) IN ('true', '1'), true, lower(${text}) IN ('false', '0'), false, NULL)";
 
@@ -36,11 +50,16 @@ final class ColumnTypes {
           ${is_number}, fromUnixTimestamp64Micro(toInt64(multiIf(
               ${epoch} BETWEEN 1e8 AND 1e10, ${epoch} * 1000000, ${epoch} BETWEEN 1e11 AND 1e13, ${epoch} * 1000,
               ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), 'UTC'),
+          match(${text}, ${out_of_range}), NULL,
           (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5])')
               AND toString(toDate32OrNull(left(${text}, 10))) = left(${text}, 10))
               OR match(${text}, '^([A-Za-z]{3}, )?[0-9]{1,2} [A-Za-z]{3} (19|2[0-2])[0-9]{2} '),
           parseDateTime64BestEffortOrNull(${text}, 6, 'UTC'),
           NULL)""";
+
+  /** An hour, minute, second, offset or day that ClickHouse would carry over into the next unit. */
+  private static final String OUT_OF_RANGE =
+      "' (2[4-9]|[3-9].):|:[6-9][0-9]|:.*[-+](2[4-9]|[3-9][0-9]|[0-9]{2}[6-9])|(^| )0?0 '";
 
   private ColumnTypes() {}
 
@@ -87,18 +106,28 @@ final class ColumnTypes {
           case "String" -> text;
           case "Bool" -> BOOL;
           case "Float" -> FLOAT;
-          case "Int", "UInt" -> INTEGER.formatted(type);
-          case "Decimal" ->
-              DECIMAL
-                  .matcher(type)
-                  .replaceFirst("CAST(toString(round(\\${number}, $2)), 'Nullable($0)')");
+          case "Int", "UInt" -> INTEGER.formatted(type).replace("${number}", number(MAX_PRECISION));
+          case "Decimal" -> roundedDecimal(type);
           default -> TIME;
         };
     return Sql.of(conversion)
-        .with("number", EXACT_NUMBER)
+        .with("out_of_range", OUT_OF_RANGE)
         .with("epoch", "toDecimal256OrNull(${text}, 6)")
         .with("is_number", IS_NUMBER)
         .with("text", text)
         .text();
+  }
+
+  private static String roundedDecimal(String type) {
+    MatchResult digits = DECIMAL.matcher(type).results().findFirst().orElseThrow();
+    int scale = Integer.parseInt(digits.group(2));
+    return ROUNDED_DECIMAL
+        .formatted(scale, Integer.parseInt(digits.group(1)) - scale, type)
+        .replace("${number}", number(scale + 1));
+  }
+
+  /** Returns SQL for the text as a decimal that is cut off at a scale, or NULL. */
+  private static String number(int scale) {
+    return "toDecimal256OrNull(if(${is_number}, ${text}, NULL), " + scale + ")";
   }
 }
