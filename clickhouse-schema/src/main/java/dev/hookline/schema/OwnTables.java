@@ -59,6 +59,7 @@ public final class OwnTables {
   private final ClickHouseClient client;
   private final String database;
   private final Consumer<String> report;
+  private boolean hasFailed;
 
   /**
    * Takes a client of Hookline's database, whose timeout also limits each wait for a refresh.
@@ -77,22 +78,32 @@ public final class OwnTables {
    * migration's user. It throws no exception, because own tables must stop nothing else.
    *
    * @param cluster on which the typed tables are replicated; empty for one server
+   * @return false if it has reported an error
    */
-  public void apply(Path directory, String cluster) {
+  public boolean apply(Path directory, String cluster) {
+    hasFailed = false;
     Path folder = directory.toAbsolutePath().normalize();
-    if (!Files.isDirectory(folder)) {
-      return;
+    TypedTableMigrator typedTables = new TypedTableMigrator(client, cluster, report);
+    try {
+      typedTables.upgrade();
+      if (Files.isDirectory(folder)) {
+        applyFolder(folder, typedTables);
+      }
+    } catch (IOException | HooklineException e) {
+      reportError(folder + ": " + reason(e));
     }
+    return !hasFailed;
+  }
+
+  private void applyFolder(Path folder, TypedTableMigrator typedTables) throws IOException {
     try (Stream<Path> listing = Files.list(folder)) {
       List<Path> entries = listing.sorted().toList();
       List<Table> tables = tables();
       tables.forEach(table -> dropIfObsolete(table, folder, entries));
-      applyTypedTables(entries, new TypedTableMigrator(client, cluster, report));
+      applyTypedTables(entries, typedTables);
       entries.stream()
           .filter(file -> file.getFileName().toString().matches("[^.].*\\.sql"))
           .forEach(file -> applyFile(file, tables));
-    } catch (IOException | HooklineException e) {
-      report.accept("error: " + folder + ": " + reason(e));
     }
   }
 
@@ -150,10 +161,9 @@ public final class OwnTables {
       } catch (SettingException e) {
         // Within braces, YAML ends a value at its first comma or bracket.
         boolean isSplit = String.valueOf(e.getMessage()).matches(".*(\\): is unknown|YAML).*");
-        report.accept(
-            "error: " + e.getMessage() + (isSplit ? " (quote a value that has , or [)" : ""));
+        reportError(e.getMessage() + (isSplit ? " (quote a value that has , or [)" : ""));
       } catch (HooklineException e) {
-        report.accept("error: " + file + ": " + reason(e));
+        reportError(file + ": " + reason(e));
       }
     }
     TypedTables.list(client).stream()
@@ -173,7 +183,7 @@ public final class OwnTables {
         install(name, definition + " COMMENT " + Literals.of(comment), old != null);
       }
     } catch (IOException | HooklineException e) {
-      report.accept("error: " + file + ": " + reason(e));
+      reportError(file + ": " + reason(e));
     }
   }
 
@@ -234,6 +244,11 @@ public final class OwnTables {
     return client.strings(exists.bind("own", database)).isEmpty()
         ? List.of()
         : client.list(Sql.of(MANAGED_TABLES).bind("own", database), Table.class);
+  }
+
+  private void reportError(String error) {
+    hasFailed = true;
+    report.accept("error: " + error);
   }
 
   private void execute(String statement) {

@@ -136,7 +136,7 @@ class WebhookPipelineIT extends PipelineFixture {
     assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("3");
     awaitCountedByHour(3);
     List<String> before = hourlyRows();
-    filler.addNew(EventPosition.read(writer));
+    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
     job.stop();
     startFrom(older);
     append(merged("d", now));
@@ -149,7 +149,7 @@ class WebhookPipelineIT extends PipelineFixture {
     tables.own().refresh();
     assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
         .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
-    filler.addNew(EventPosition.read(writer));
+    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
     assertThat(tables.lines("SELECT event_id FROM hookline_own.merges WHERE action = 'closed'"))
         .containsExactlyInAnyOrder("a", "b", "c", "d");
     tables.lines("DROP TABLE hookline.typed_merges, hookline_own.merges SYNC");

@@ -4,6 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.schema.typed.EventPosition;
 import dev.hookline.schema.typed.TypedTables;
 import java.time.Clock;
@@ -44,11 +45,13 @@ final class PayloadRetention implements PeriodicTask {
       ORDER BY latest_fail_reason DESC""";
 
   private final ClickHouseClient writer;
+  private final Erasures erasures;
   private final Duration retention;
   private final Clock clock;
 
-  PayloadRetention(ClickHouseClient writer, Duration retention, Clock clock) {
+  PayloadRetention(ClickHouseClient writer, Erasures erasures, Duration retention, Clock clock) {
     this.writer = writer;
+    this.erasures = erasures;
     this.retention = retention;
     this.clock = clock;
   }
@@ -59,22 +62,30 @@ final class PayloadRetention implements PeriodicTask {
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
     Instant cutoff = clock.instant().minus(retention).truncatedTo(ChronoUnit.DAYS);
     expire("rejected_events", REJECT_TIME, cutoff, () -> Sql.of("true"));
-    expire("normalized_events", "received_at", cutoff, this::fillTypedTables);
+    expire("normalized_events", "received_at", cutoff, () -> prepareEvents(cutoff));
   }
 
   /**
-   * Gives the typed tables their rows, and returns an SQL condition for the events that have them.
+   * Does what needs the expiring payloads: it gives the typed tables their rows, and applies the
+   * erasures, which a restore or a replay may have undone. Returns an SQL condition for the events
+   * that are ready, because more may arrive meanwhile.
    */
-  private Sql fillTypedTables() {
-    if (TypedTables.list(writer).isEmpty()) {
-      return Sql.of("true");
-    }
+  private Sql prepareEvents(Instant cutoff) {
+    Sql expiring =
+        Sql.of("payload_expired = 0 AND received_at < {cutoff:DateTime64(3, 'UTC')}")
+            .bind("cutoff", cutoff);
     EventPosition position = EventPosition.read(writer);
-    List<String> failures = TypedTables.fill(writer, position.lastBlocks().keySet());
+    List<String> failures = TypedTables.fill(writer, position.lastBlocks().keySet(), expiring);
     if (!failures.isEmpty()) {
       throw HooklineException.error("no payload is deleted, because " + failures.get(0));
     }
+    erasures.sweepEvents(expiring);
     return position.coveredParts();
+  }
+
+  @Override
+  public void close() {
+    erasures.close();
   }
 
   private void expire(

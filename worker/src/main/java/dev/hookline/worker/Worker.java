@@ -88,7 +88,7 @@ public final class Worker implements AutoCloseable {
           () -> new TypedTablesTask(config.requireWriter()),
           TypedTablesTask.INTERVAL);
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
-      start("erasure", () -> erasureTask(config), ErasureTask.INTERVAL);
+      start("erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL);
     } else {
       reportOff("facts", "clickhouse.writerPassword is not set");
     }
@@ -113,12 +113,14 @@ public final class Worker implements AutoCloseable {
   private void startRetention(WorkerConfig config, Duration retention) {
     start(
         "retention",
-        () -> new PayloadRetention(config.requireWriter(), retention, Clock.systemUTC()),
+        () ->
+            new PayloadRetention(
+                config.requireWriter(), erasures(config), retention, Clock.systemUTC()),
         PayloadRetention.INTERVAL);
   }
 
-  private static PeriodicTask erasureTask(WorkerConfig config) {
-    return new ErasureTask(new Erasures(config.requireWriter(), config.erasure(), config.outbox()));
+  private static Erasures erasures(WorkerConfig config) {
+    return new Erasures(config.requireWriter(), config.erasure(), config.outbox());
   }
 
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.maintenance.erasure.ErasureConfig;
+import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.Term;
+import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.typed.Shop;
 import dev.hookline.standalone.servers.ServerType;
@@ -17,10 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PayloadRetentionIT {
 
@@ -35,11 +42,14 @@ class PayloadRetentionIT {
       VALUES ('old', '2024-04-30 23:59:59.999', '2024-04-01 00:00:00', '{}', 2, generateUUIDv7()),
              ('imported', '2024-05-01 00:00:00', '2024-04-01 00:00:00', '{}', 2, generateUUIDv7())""";
 
-  private static ClickHouseClient writer;
+  private ClickHouseClient writer;
+  private Erasures erasures;
 
   @BeforeEach
-  void create() {
+  void create(@TempDir Path directory) {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+    ErasureConfig config = new ErasureConfig(Optional.of(directory), Optional.empty());
+    erasures = new Erasures(writer, config, OutboxConfig.NONE);
   }
 
   @Test
@@ -80,7 +90,7 @@ class PayloadRetentionIT {
 
     try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
-      new PayloadRetention(counted, Duration.ofDays(30), CLOCK).runOnce();
+      new PayloadRetention(counted, erasures, Duration.ofDays(30), CLOCK).runOnce();
       assertThat(proxy.rowsRead()).isLessThan(10_000);
     }
   }
@@ -90,7 +100,7 @@ class PayloadRetentionIT {
     Shop shop = Shop.create(writer, folder);
     shop.store("e1", "{\"cents\": 7}");
     run("ALTER TABLE typed_orders DROP COLUMN string_street");
-    assertThatThrownBy(PayloadRetentionIT::expire).hasMessageContaining("typed table orders");
+    assertThatThrownBy(this::expire).hasMessageContaining("typed table orders");
 
     shop.apply(Shop.FILE);
     shop.store("e2", "{\"cents\": 5}");
@@ -101,27 +111,52 @@ class PayloadRetentionIT {
     shop.drop();
   }
 
+  /** The erasure came first, and a restore or a replay has brought the payload back. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anErasedTextDoesNotOutliveItsPayload(boolean restoresTheTableLast, @TempDir Path folder)
+      throws IOException {
+    Shop shop = Shop.create(writer, folder);
+    erasures.add(List.of(new Term("ann@example.com", false, "given")));
+    shop.store("e1", "{\"cents\": 7, \"buyer\": \"ann@example.com\", \"street\": \"Elm\"}");
+    shop.store("e2", "{\"cents\": 5, \"buyer\": \"bob@example.com\", \"street\": \"Oak\"}");
+
+    if (restoresTheTableLast) {
+      shop.fill();
+      run("DETACH TABLE typed_orders SYNC");
+      expire();
+      run("ATTACH TABLE typed_orders");
+    } else {
+      expire();
+    }
+    erasures.sweep(step -> {});
+
+    assertThat(payloads("normalized_events")).containsExactly("e1,none,1", "e2,none,1");
+    assertThat(shop.read("cents, street")).containsExactly("7 NULL", "5 Oak");
+    shop.drop();
+  }
+
   /** Runs two rounds in a row, as two workers would. */
-  private static void expire() {
-    PayloadRetention task = new PayloadRetention(writer, Duration.ofDays(30), CLOCK);
+  private void expire() {
+    PayloadRetention task = new PayloadRetention(writer, erasures, Duration.ofDays(30), CLOCK);
     task.runOnce();
     task.runOnce();
     await().atMost(Duration.ofMinutes(2)).until(() -> mutations("NOT is_done") == 0);
   }
 
-  private static int mutations(String condition) {
+  private int mutations(String condition) {
     return run("SELECT 1 FROM system.mutations WHERE database = currentDatabase() AND " + condition)
         .size();
   }
 
   /** Also shows the bytes that are stored behind a NULL. */
-  private static List<String> payloads(String table) {
+  private List<String> payloads(String table) {
     return run(
         "SELECT concat(event_id, ',', ifNull(payload, 'none' || assumeNotNull(payload)), ',', payload_expired) FROM %s ORDER BY 1"
             .formatted(table));
   }
 
-  private static List<String> run(String sql) {
+  private List<String> run(String sql) {
     return writer.text(sql, "TSV").lines().toList();
   }
 }

@@ -2,14 +2,18 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.typed.Shop;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +24,7 @@ class TypedTablesTaskIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String SUM = "SELECT count(), sum(cents) FROM migrated_own.orders";
 
   @TempDir Path folder;
@@ -37,26 +42,54 @@ class TypedTablesTaskIT {
 
   @Test
   void eachEventHasOneRowAfterAReplayAFailureAndARestart() {
-    TypedTablesTask task = new TypedTablesTask(shop.writer());
-    task.runOnce();
-    shop.store("e1", "{\"cents\": 1}");
-    task.runOnce();
-    shop.store("e1", "{\"cents\": 1}");
-    shop.store("e2", "{\"cents\": 2}");
-    shop.run("OPTIMIZE TABLE normalized_events FINAL");
-    task.runOnce();
-    assertThat(shop.read("cents")).containsExactly("1", "2");
+    try (TypedTablesTask task = new TypedTablesTask(shop.writer())) {
+      shop.store("e1", "{\"cents\": 1}");
+      runUntilSum(task, "1 1");
+      shop.store("e1", "{\"cents\": 1}");
+      shop.store("e2", "{\"cents\": 2}");
+      shop.run("OPTIMIZE TABLE normalized_events FINAL");
+      runUntilSum(task, "2 3");
 
-    shop.store("e3", "{\"cents\": 3}");
-    shop.run("ALTER TABLE typed_orders ADD CONSTRAINT broken CHECK NOT readable");
-    assertThatThrownBy(task::runOnce).hasMessageContaining("typed table orders lacks rows");
-    shop.run("ALTER TABLE typed_orders DROP CONSTRAINT broken");
-    task.runOnce();
-    assertThat(shop.read("cents")).containsExactly("1", "2", "3");
+      shop.run("ALTER TABLE typed_orders ADD CONSTRAINT broken CHECK NOT readable");
+      shop.store("e3", "{\"cents\": 3}");
+      await()
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(task::runOnce)
+                      .hasMessageContaining("typed table orders lacks rows"));
+      shop.run("ALTER TABLE typed_orders DROP CONSTRAINT broken");
+      runUntilSum(task, "3 6");
+    }
 
     shop.store("e4", "{\"cents\": 4}");
-    new TypedTablesTask(shop.writer()).runOnce();
-    assertThat(shop.read("cents")).containsExactly("1", "2", "3", "4");
+    try (TypedTablesTask restarted = new TypedTablesTask(shop.writer())) {
+      runUntilSum(restarted, "4 10");
+    }
+  }
+
+  @Test
+  void aSlowTableHoldsUpNoOtherTableAndIsNotStartedTwice() throws IOException {
+    Files.writeString(folder.resolve("blocked.yaml"), Shop.FILE);
+    shop.apply(Shop.FILE);
+    shop.run(
+        """
+        CREATE MATERIALIZED VIEW slow ENGINE = Null AS SELECT org FROM typed_blocked
+        WHERE length(org) IN (SELECT sleep(1) + 1 FROM system.numbers SETTINGS max_block_size = 1)""");
+    String inserts = "query_kind = 'Insert' AND position(query, 'typed_blocked') > 0";
+    try (TypedTablesTask task = new TypedTablesTask(shop.writer())) {
+      shop.store("e1", "{\"cents\": 1}");
+      runUntilSum(task, "1 1");
+      shop.store("e2", "{\"cents\": 2}");
+      runUntilSum(task, "2 3");
+
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> shop.run("SELECT 1 FROM system.processes WHERE " + inserts).size() == 1);
+    } finally {
+      shop.run("KILL QUERY WHERE " + inserts + " SYNC");
+      shop.run("DROP TABLE slow, typed_blocked SYNC");
+    }
   }
 
   @Test
@@ -66,19 +99,31 @@ class TypedTablesTaskIT {
         INSERT INTO normalized_events (source, event_id, received_at, payload)
         SELECT 'custom-shop', toString(number), toDateTime('2024-01-01') + number, '{"cents": 2}' FROM numbers(%d, %d)""";
     shop.run(events.formatted(0, 120_000));
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
-      TypedTablesTask task =
-          new TypedTablesTask(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()));
-      do {
-        task.runOnce();
-      } while (!task.warning().isEmpty());
-      assertThat(shop.run(SUM)).containsExactly("120000 240000");
-
-      assertThat(proxy.rowsRead()).isGreaterThan(120_000);
+    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl());
+        TypedTablesTask task =
+            new TypedTablesTask(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()))) {
+      runUntilSum(task, "120000 240000");
+      // The run that adds this event starts after the comparison has ended.
       shop.run(events.formatted(120_000, 1));
-      task.runOnce();
-      assertThat(proxy.rowsRead()).isBetween(1L, 10_000L);
-      assertThat(shop.run(SUM)).containsExactly("120001 240002");
+      runUntilSum(task, "120001 240002");
+      assertThat(proxy.rowsRead()).isGreaterThan(120_000);
+
+      shop.run(events.formatted(120_001, 1));
+      runUntilSum(task, "120002 240004");
+      assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
     }
+  }
+
+  /** Runs rounds until the table has this number of rows and this sum, and the task is healthy. */
+  private void runUntilSum(TypedTablesTask task, String rowsAndSum) {
+    await()
+        .atMost(TIMEOUT)
+        .ignoreException(HooklineException.class)
+        .untilAsserted(
+            () -> {
+              task.runOnce();
+              assertThat(shop.run(SUM)).containsExactly(rowsAndSum);
+              assertThat(task.warning()).isEmpty();
+            });
   }
 }

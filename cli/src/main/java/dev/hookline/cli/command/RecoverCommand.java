@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "",
       "It removes no event, and deliveries may continue. If it is interrupted, run it again.",
       "The fields of --json: backup, removed_duplicates, missing_from, missing_until, audit{}.",
-      "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete."
+      "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete, also if a typed table lacks rows."
     })
 public final class RecoverCommand extends JsonCommand {
 
@@ -81,9 +81,11 @@ public final class RecoverCommand extends JsonCommand {
     Optional<Backup> backup =
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
     confirm(terminal, backup);
-    // A restore would create a missing typed table on one replica only.
-    backup.ifPresent(any -> installation.applyOwnTables(line -> {}));
+    // The recovery fills the typed tables that exist. A restore would create one on one replica
+    // only.
+    installation.applyOwnTables(line -> {});
     RecoveryResult result;
+    boolean hasAllTables;
     try (Progress progress = terminal.progress("recover");
         Erasures erasures = installation.erasures()) {
       Runnable restore =
@@ -103,13 +105,29 @@ public final class RecoverCommand extends JsonCommand {
                   progress::setStep)
               .run(restore, terminal::print);
       new OwnTables(installation.requireWriter(), terminal::log).refresh();
-      installation.applyOwnTables(terminal::log);
+      hasAllTables = installation.applyOwnTables(terminal::log);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
           e);
     }
     report(terminal, backup, result);
+    return exitCode(result, hasAllTables);
+  }
+
+  /**
+   * Returns the exit code of a recovery that has run all its steps.
+   *
+   * @throws HooklineException if a table is missing or lacks rows, which the audit does not check
+   */
+  static int exitCode(RecoveryResult result, boolean hasAllTables) {
+    if (!result.unfilledTables().isEmpty()) {
+      throw HooklineException.error(
+          "the recovery is incomplete: " + String.join("; ", result.unfilledTables()));
+    } else if (!hasAllTables) {
+      throw HooklineException.error(
+          "the recovery is incomplete: the file of a table has an error; correct it, and run 'hookline migrate'");
+    }
     // A new topic has no record to compare.
     return result.audit().verdict() == AuditReport.Verdict.FAILED
         ? ExitCode.CHECK_FAILED

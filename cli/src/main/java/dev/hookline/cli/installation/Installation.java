@@ -207,11 +207,15 @@ public record Installation(
         clickhouse.cluster.orElse(""));
   }
 
-  /** Applies the files of the own tables. It waits 30 s for each table's first refresh. */
-  public void applyOwnTables(Consumer<String> report) {
-    migrationClient()
-        .ifPresent(
-            client -> new OwnTables(client, report).apply(tables, clickhouse.cluster.orElse("")));
+  /**
+   * Applies the files of the own tables. It waits 30 s for each table's first refresh.
+   *
+   * @return false if it has reported an error
+   */
+  public boolean applyOwnTables(Consumer<String> report) {
+    return migrationClient()
+        .map(client -> new OwnTables(client, report).apply(tables, clickhouse.cluster.orElse("")))
+        .orElse(true);
   }
 
   /** Returns the migration user's client, if its password is set. */

@@ -1,6 +1,7 @@
 package dev.hookline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -10,6 +11,10 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.recovery.JobControl;
+import dev.hookline.maintenance.recovery.Recovery;
+import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.standalone.servers.Password;
@@ -22,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,5 +113,29 @@ abstract class ImportingInstallation extends AuditedLog {
     CommandRun run = CommandRun.of(home, environment, arguments);
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     return run.out();
+  }
+
+  RecoveryResult recover(Runnable restore, Consumer<String> output) throws InterruptedException {
+    try (Erasures erasures = installation.erasures()) {
+      return new Recovery(
+              installation.connections(),
+              installation.requireWriter(),
+              erasures,
+              new JobWithNothingToWrite(),
+              TIMEOUT,
+              output)
+          .run(restore, output);
+    }
+  }
+
+  /** ClickHouse has a row for every record, so the job only commits its offsets. */
+  private static final class JobWithNothingToWrite implements JobControl {
+    @Override
+    public void stop() {}
+
+    @Override
+    public void startWithoutState() {
+      assertThatCode(() -> commit(5, 2)).doesNotThrowAnyException();
+    }
   }
 }

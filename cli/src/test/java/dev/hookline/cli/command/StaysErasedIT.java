@@ -1,13 +1,9 @@
 package dev.hookline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hookline.audit.AuditedLog;
 import dev.hookline.maintenance.backup.Backup;
-import dev.hookline.maintenance.erasure.Erasures;
-import dev.hookline.maintenance.recovery.JobControl;
-import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import java.time.Instant;
 import java.util.List;
@@ -31,21 +27,13 @@ class StaysErasedIT extends ImportingInstallation {
     }
 
     List<String> output = new CopyOnWriteArrayList<>();
-    try (Erasures erasures = installation.erasures()) {
-      new Recovery(
-              installation.connections(),
-              installation.requireWriter(),
-              erasures,
-              new JobWithNothingToWrite(),
-              TIMEOUT,
-              output::add)
-          .run(
-              () -> {
-                installation.backups().restore(backup, step -> {});
-                assertThat(tablesWithTheName()).contains("normalized_events");
-              },
-              output::add);
-    }
+    recover(
+        () -> {
+          assertThat(lines("SELECT hash FROM erasures")).as("for the worker").isNotEmpty();
+          installation.backups().restore(backup, step -> {});
+          assertThat(tablesWithTheName()).contains("normalized_events");
+        },
+        output::add);
 
     assertThat(String.join("\n", output))
         .containsSubsequence(
@@ -113,16 +101,5 @@ class StaysErasedIT extends ImportingInstallation {
                 "SELECT DISTINCT '%1$s' FROM %1$s WHERE toString(tuple(*)) ILIKE '%%abbott%%'"
                     ::formatted)
             .collect(Collectors.joining(" UNION ALL ")));
-  }
-
-  /** The backup has a row for every record, so the job only commits its offsets. */
-  private static final class JobWithNothingToWrite implements JobControl {
-    @Override
-    public void stop() {}
-
-    @Override
-    public void startWithoutState() {
-      assertThatCode(() -> commit(5, 2)).doesNotThrowAnyException();
-    }
   }
 }

@@ -17,36 +17,36 @@ final class PayloadSql {
   private static final String LONE_SURROGATE =
       "(?i)(\\\\ud[89ab]..\\\\ud[c-f]..|\\\\\\\\)|\\\\ud[89a-f]..";
 
-  /** Splits JSON into strings, numbers and the rest. */
-  private static final String TOKEN = "\"(?:[^\"\\\\]|\\\\.)*\"|[-0-9][-+.0-9eE]*|[^-\"0-9]+";
+  /** Finds each fraction or exponent that a double may change, and some that it does not. */
+  private static final String MAY_BE_ROUNDED =
+      "[:,\\[]\\s*-?([0-9]{8,}[.eE]|[0-9]+[.][0-9]{8}|[0-9.]+[eE][-+]?[0-9]{3})";
 
-  private static final String LONG_NUMBER = "^-?([0-9.]{17}|[0-9.]+[eE][-+]?[0-9]{3})";
+  /** A number that ClickHouse reads exactly, and the character after it. */
+  private static final String SHORT_NUMBER =
+      "-?(?:[0-9.]{1,16}|[0-9.]{1,15}[eE][-+]?[0-9]{1,2})[^-+.0-9eE]";
+
+  /** Splits JSON into the long numbers and the text between them. */
+  private static final String TOKEN =
+      "(?:\"(?:[^\"\\\\]|\\\\.)*\"|" + SHORT_NUMBER + "|[^-\"0-9])+|[-0-9][-+.0-9eE]*";
 
   /**
-   * ClickHouse reads no field of a document that has half a surrogate pair or a number beyond 64
-   * bits, and it rounds fractions to a double. So the halves are removed, and long numbers quoted.
+   * The entries of a WITH clause that define {@code json}, the readable payload. ClickHouse reads
+   * no field of a document that has half a surrogate pair or a number beyond 64 bits, and it rounds
+   * fractions to a double. So the halves are removed, and long numbers are quoted.
    */
-  private static final String JSON =
+  static final String DEFINE_JSON =
       """
       ifNull(payload, '') AS original,
-      NOT isValidJSON(original) OR (%s AND match(original, '[:,\\\\[]\\\\s*-?[0-9.]{17}')) AS needs_repair,
+      NOT isValidJSON(original) OR match(original, %s) AS needs_repair,
       extractAll(replaceRegexpAll(toValidUTF8(if(needs_repair, original, '')), %s, '\\\\1'), %s) AS tokens,
-      if(needs_repair, arrayStringConcat(arrayMap(t -> if(match(t, %s), '"' || t || '"', t), tokens)), original) AS json""";
+      if(needs_repair, arrayStringConcat(arrayMap(t -> if(match(t, '^[-0-9]'), '"' || t || '"', t), tokens)), original) AS json"""
+          .formatted(Literals.of(MAY_BE_ROUNDED), Literals.of(LONE_SURROGATE), Literals.of(TOKEN));
 
   /** ClickHouse counts from 1, and would take a number as the position of an object's member. */
   private static final String ELEMENT_OR_MEMBER =
       "arrayMap(j -> if(startsWith(j, '['), JSONExtractRaw(j, %s), JSONExtractRaw(j, '%s')), [JSONExtractRaw(%s)])[1]";
 
   private PayloadSql() {}
-
-  /** Returns the entries of a WITH clause that define {@code json}, the readable payload. */
-  static String defineJson(boolean needsExactFractions) {
-    return JSON.formatted(
-        needsExactFractions,
-        Literals.of(LONE_SURROGATE),
-        Literals.of(TOKEN),
-        Literals.of(LONG_NUMBER));
-  }
 
   /**
    * Returns the value at a path of {@code json} as a text, or NULL. An object or array stays JSON.

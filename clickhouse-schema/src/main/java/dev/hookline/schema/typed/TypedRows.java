@@ -2,6 +2,7 @@ package dev.hookline.schema.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -9,23 +10,34 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Inserts the rows of one typed table. Any insert can be repeated, because a row has its event's
- * key.
+ * Finds the events that need a row in one typed table, and inserts these rows in batches of a
+ * bounded size. Any insert can be repeated, because a row has its event's key.
  *
  * <p>A row's version has the table's revision in its upper half, and the event's version in its
  * lower half. A row that is made without a payload has the revision 0. So it never replaces values,
  * and it is made again if a restore brings the payload back.
  */
 final class TypedRows {
-  /** Bounds the time of a statement, and the memory for its ids. */
+  /** Bounds the time of a comparison, and the memory for its ids. */
   private static final int PAGE_ROWS = 100_000;
 
-  /** Small blocks bound the memory, because a payload may have 1 MiB. */
+  /**
+   * The work for an event, in parsed bytes. ClickHouse parses the payload once for each column, and
+   * a repair of the payload costs as much as 40 columns. A conversion costs as much as 300 bytes.
+   */
+  private static final String COST =
+      "(if(payload.null, 0, payload_size) + 300) * ({column_count:UInt32} + 40)";
+
+  /** A batch takes a few seconds at most, and has at most 13 MB of payloads. */
+  private static final long BATCH_COST = 500_000_000;
+
+  /** Less than the minute for which an erasure waits for running inserts. */
+  private static final Duration INSERT_TIMEOUT = Duration.ofSeconds(50);
+
   private static final Map<String, String> SETTINGS =
       Map.of(
           "max_threads", "1",
           "max_block_size", "1024",
-          "min_insert_block_size_bytes", "67108864",
           "async_insert", "0",
           "insert_deduplicate", "0",
           "precise_float_parsing", "1",
@@ -39,43 +51,61 @@ final class TypedRows {
       INSERT INTO ${table} (org, event_type, payload_time, event_id, event_time, received_at, version, readable, ${columns})
       WITH ${texts}
       SELECT org, event_type, payload_time, event_id, event_time, received_at, ${version}, isValidJSON(json), ${values}
-      FROM\s""";
+      FROM ${events} AND org = {org:String} AND _partition_id = {partition:String}
+          AND ${key} BETWEEN {first_key:String} AND {last_key:String} AND ${condition}""";
 
-  /** The name of a part, such as 202603_3_9_1, has its last block. So older parts are not read. */
-  private static final String IS_NEW =
-      "toInt64(splitByChar('_', _part)[3]) >= {first_block:Int64} AND _block_number >= {first_block:Int64}";
+  /** The rest of the sorting key as one text, so that the payloads of a batch lie together. */
+  private static final String KEY =
+      "hex(concat(event_type, '\\0', toString(payload_time), event_id))";
+
+  private static final String BATCHES =
+      """
+      SELECT org, partition, min(key) AS first_key, max(key) AS last_key FROM (
+          SELECT org, _partition_id AS partition, ${key} AS key,
+              sum(${cost}) OVER (PARTITION BY org, partition ORDER BY key) AS total
+          FROM ${events} AND ${condition})
+      GROUP BY org, partition, intDiv(total - 1, {batch_cost:UInt64}) ORDER BY partition DESC, first_key""";
 
   /**
    * An event with a payload needs a row of this revision. For any other event, any revision will
-   * do.
+   * do. The filter is outside of PREWHERE, so it reads only the payloads of these events.
    */
   private static final String IS_MISSING =
       """
       ${page} AND sipHash128(org, event_type, payload_time, event_id, ${version}) NOT IN (
           SELECT sipHash128(org, event_type, payload_time, event_id, arrayJoin([version, toUInt128(toUInt64(version))]))
-          FROM ${table} WHERE ${page})""";
+          FROM ${table} WHERE ${page})
+      WHERE ${filter}""";
 
   private static final String IN_PAGE =
-      "_partition_id = {partition:String} AND received_at BETWEEN {first:DateTime64(3, 'UTC')} AND {last:DateTime64(3, 'UTC')}";
+      """
+      org = {org:String} AND _partition_id = {partition:String}
+          AND received_at BETWEEN {first:DateTime64(3, 'UTC')} AND {last:DateTime64(3, 'UTC')}""";
 
   private static final String PAGES =
       """
-      SELECT partition, min(earliest) AS first, max(latest) AS last FROM (
-          SELECT _partition_id AS partition, min(received_at) AS earliest, max(received_at) AS latest,
-              sum(count()) OVER (PARTITION BY partition ORDER BY earliest) AS total
+      SELECT org, partition, min(earliest) AS first, max(latest) AS last FROM (
+          SELECT org, _partition_id AS partition, min(received_at) AS earliest, max(received_at) AS latest,
+              sum(count()) OVER (PARTITION BY org, partition ORDER BY earliest) AS total
           FROM ${events} AND _partition_id IN {partitions:Array(String)}
-          GROUP BY partition, toStartOfMinute(received_at))
-      GROUP BY partition, intDiv(total - 1, {page_rows:UInt32}) ORDER BY last DESC""";
+          GROUP BY org, partition, toStartOfMinute(received_at))
+      GROUP BY org, partition, intDiv(total - 1, {page_rows:UInt32}) ORDER BY last DESC""";
 
-  /** The events of a partition that were received between two times, both inclusive. */
-  record Page(String partition, Instant first, Instant last) {}
+  /** An organisation's events in a partition that were received between two times, inclusive. */
+  record Page(String org, String partition, Instant first, Instant last) {}
+
+  /** An organisation's events in a partition between two values of {@link #KEY}, inclusive. */
+  record KeyRange(String org, String partition, String firstKey, String lastKey) {}
+
+  /** The events of one insert: those of the range that meet the SQL condition. */
+  record Batch(KeyRange range, Sql condition) {}
 
   private final ClickHouseClient writer;
   private final TypedTable table;
   private final List<TypedColumn> columns;
 
   TypedRows(ClickHouseClient writer, TypedTable table) {
-    this.writer = writer.withSettings(SETTINGS);
+    this.writer = writer.withSettings(SETTINGS).withServerTimeout();
     this.table = table;
     // The user may drop a column that the file no longer has.
     List<String> stored = TypedTables.storedColumns(writer, table);
@@ -85,61 +115,69 @@ final class TypedRows {
             .toList();
   }
 
-  /**
-   * Adds the events of a partition from a block number on. The cost does not depend on older
-   * events.
-   */
-  void addNew(String partition, long firstBlock) {
-    add(IS_NEW, Map.of("partition", partition, "first_block", firstBlock));
-  }
-
   /** Returns the pages of the events that exist now, the newest first. */
   List<Page> pages(Collection<String> partitions) {
     return writer.list(
-        sql(PAGES).bind("partitions", List.copyOf(partitions)).bind("page_rows", PAGE_ROWS),
+        complete(Sql.of(PAGES))
+            .bind("partitions", List.copyOf(partitions))
+            .bind("page_rows", PAGE_ROWS),
         Page.class);
   }
 
-  /** Compares the ids of a page, adds the missing rows, and returns whether there were any. */
-  boolean addMissing(Page page) {
-    return add(
-        IS_MISSING,
-        Map.of("partition", page.partition(), "first", page.first(), "last", page.last()));
+  /**
+   * Compares the ids of a page, and returns the batches of the events that lack their row.
+   *
+   * @param filter SQL that selects among these events; it may read their payloads
+   */
+  List<Batch> missingBatches(Page page, Sql filter) {
+    return batches(
+        Sql.of(IS_MISSING)
+            .with("page", IN_PAGE)
+            .with("filter", filter)
+            .bind("org", page.org())
+            .bind("partition", page.partition())
+            .bind("first", page.first())
+            .bind("last", page.last()));
   }
 
-  /** Looks for an event first, because the insert of a wide table is costly even without rows. */
-  private boolean add(String condition, Map<String, Object> values) {
-    String events = "${events} AND _partition_id = {partition:String} AND " + condition;
-    if (writer.strings(sql("SELECT org FROM " + events + " LIMIT 1").bindAll(values)).isEmpty()) {
-      return false;
-    }
-    writer.execute(insert(events).bindAll(values));
-    return true;
+  /** Splits the events that meet an SQL condition into batches. */
+  List<Batch> batches(Sql condition) {
+    Sql ranges =
+        complete(Sql.of(BATCHES).with("condition", condition))
+            .with("cost", COST)
+            .bind("column_count", columns.size())
+            .bind("batch_cost", BATCH_COST);
+    return writer.list(ranges, KeyRange.class).stream()
+        .map(range -> new Batch(range, condition))
+        .toList();
   }
 
-  private Sql insert(String events) {
+  void insert(Batch batch) {
     StringJoiner names = new StringJoiner(", ");
-    StringJoiner texts = new StringJoiner(", ");
+    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
     StringJoiner values = new StringJoiner(", ");
-    texts.add(
-        PayloadSql.defineJson(
-            columns.stream().anyMatch(column -> column.type().startsWith("Decimal"))));
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
       texts.add(PayloadSql.textAt(columns.get(i).path()) + " AS text" + i);
       values.add(ColumnTypes.convert("text" + i, columns.get(i).type()));
     }
-    return sql(INSERT + events)
-        .with("columns", names.toString())
-        .with("values", values.toString())
-        .with("texts", texts.toString());
+    Sql insert =
+        complete(Sql.of(INSERT).with("condition", batch.condition()))
+            .with("columns", names.toString())
+            .with("values", values.toString())
+            .with("texts", texts.toString())
+            .bind("org", batch.range().org())
+            .bind("partition", batch.range().partition())
+            .bind("first_key", batch.range().firstKey())
+            .bind("last_key", batch.range().lastKey());
+    writer.withTimeout(INSERT_TIMEOUT).execute(insert);
   }
 
-  private Sql sql(String statement) {
-    return Sql.of(statement)
+  private Sql complete(Sql statement) {
+    return statement
         .with("table", table.storedName())
         .with("version", VERSION)
-        .with("page", IN_PAGE)
+        .with("key", KEY)
         .with(
             "events",
             "normalized_events PREWHERE source = {source:String} AND " + table.typeCondition())

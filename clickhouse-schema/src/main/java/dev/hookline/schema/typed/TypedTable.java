@@ -23,4 +23,8 @@ public record TypedTable(
   public String typeCondition() {
     return types.isEmpty() ? "true" : "event_type IN " + Literals.of(types);
   }
+
+  TypedTable withRevision(long revision) {
+    return new TypedTable(name, source, types, columns, revision);
+  }
 }

@@ -37,12 +37,35 @@ public record TypedTableMigrator(ClickHouseClient client, String cluster, Consum
           merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0
       COMMENT %s""";
 
+  /** The view needs no definer, because its readers may read the stored table. */
   private static final String CREATE_VIEW =
       """
-      CREATE OR REPLACE VIEW %s DEFINER = hookline_tables SQL SECURITY DEFINER
+      CREATE OR REPLACE VIEW %s SQL SECURITY INVOKER
       AS (SELECT org, event_id, event_type, event_time, %s FROM %s AS _stored FINAL WHERE %s) COMMENT '%s'""";
 
   private static final String VIEW_COMMENT = "Typed table of Hookline, revision ";
+
+  private static final String VIEWS_WITH_DEFINER =
+      """
+      SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
+          AND startsWith(comment, {comment:String}) AND position(create_table_query, 'SQL SECURITY DEFINER') > 0""";
+
+  /**
+   * Upgrades the tables of 0.4.0, with or without a file. Their views have a definer who may read
+   * payloads. Their numbers may be rounded, so a new revision makes the worker read them again.
+   */
+  public void upgrade() {
+    for (String name : client.strings(Sql.of(VIEWS_WITH_DEFINER).bind("comment", VIEW_COMMENT))) {
+      Optional<TypedTable> old = find(name);
+      if (old.isEmpty()) {
+        continue; // without its table, the view fails before it evaluates anything
+      }
+      TypedTable table = old.get().withRevision(old.get().revision() + 1);
+      writeDefinition(table);
+      createView(table);
+      report.accept("upgraded " + view(name) + "; the worker reads its payloads again");
+    }
+  }
 
   /**
    * Creates or changes a table, and fills it for up to 30 s. The worker does the rest.
@@ -122,13 +145,15 @@ public record TypedTableMigrator(ClickHouseClient client, String cluster, Consum
     if (unrevised.equals(old) && storedNames.containsAll(wantedNames)) {
       return;
     }
-    long revision = Math.max(old.revision() + 1, wanted.revision());
-    TypedTable table =
-        new TypedTable(old.name(), wanted.source(), wanted.types(), columns, revision);
+    TypedTable table = unrevised.withRevision(Math.max(old.revision() + 1, wanted.revision()));
     // The columns come first, because the worker follows the comment.
     execute(
         "ALTER TABLE %s %s"
             .formatted(stored(table), declarations("ADD COLUMN IF NOT EXISTS ", table)));
+    writeDefinition(table);
+  }
+
+  private void writeDefinition(TypedTable table) {
     execute(
         "ALTER TABLE %s MODIFY COMMENT %s"
             .formatted(stored(table), Literals.of(TypedTables.comment(table))));
@@ -181,9 +206,10 @@ public record TypedTableMigrator(ClickHouseClient client, String cluster, Consum
 
   /** Returns what the user must know about the rows, or an empty string. */
   private String fill(TypedTable table) {
+    EventPosition position = EventPosition.read(client);
     TypedTableFiller filler =
-        new TypedTableFiller(client.withTimeout(PAGE_TIMEOUT), table, EventPosition.read(client));
-    filler.addMissing(FILL_TIME);
+        new TypedTableFiller(client.withTimeout(PAGE_TIMEOUT), table, position);
+    filler.fill(position, FILL_TIME);
     if (filler.isIncomplete()) {
       return "; the worker is still adding older events, see 'hookline status'";
     } else if (!hasRow(stored(table))) {

@@ -9,7 +9,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The typed tables that a database has. */
 public final class TypedTables {
@@ -34,37 +33,37 @@ public final class TypedTables {
   }
 
   /**
-   * Adds the missing rows to all tables. Call it before payloads are removed.
+   * Adds the missing rows to all tables. Call it before payloads are removed. A broken table stops
+   * no other table.
    *
    * @param partitions the ids of the partitions of {@code normalized_events} to compare
+   * @param events an SQL condition for the events that need their rows now
    * @return a message for each table whose statement ClickHouse rejected
    * @throws ClickHouseException if ClickHouse does not respond
    */
-  public static List<String> fill(ClickHouseClient writer, Collection<String> partitions) {
-    return forEach(
-        list(writer),
-        table -> {
-          TypedRows rows = new TypedRows(writer, table);
-          rows.pages(partitions).forEach(rows::addMissing);
-        });
-  }
-
-  /** Fills each table, and returns a message for each broken table, which stops no other table. */
-  public static List<String> forEach(List<TypedTable> tables, Consumer<TypedTable> fill) {
+  public static List<String> fill(
+      ClickHouseClient writer, Collection<String> partitions, Sql events) {
     List<String> failures = new ArrayList<>();
-    for (TypedTable table : tables) {
+    for (TypedTable table : list(writer)) {
       try {
-        fill.accept(table);
+        TypedRows rows = new TypedRows(writer, table);
+        for (TypedRows.Page page : rows.pages(partitions)) {
+          rows.missingBatches(page, events).forEach(rows::insert);
+        }
       } catch (ClickHouseException e) {
         if (!e.isRejected()) {
           throw e;
         }
-        failures.add(
-            "the typed table %s lacks rows; run 'hookline migrate', or remove this cause: %.300s"
-                .formatted(table.name(), e.getMessage()));
+        failures.add(describeFailure(table, e));
       }
     }
     return failures;
+  }
+
+  /** Returns the message for a table that could not be filled. */
+  public static String describeFailure(TypedTable table, ClickHouseException cause) {
+    return "the typed table %s lacks rows; run 'hookline migrate', or remove this cause: %.300s"
+        .formatted(table.name(), cause.getMessage());
   }
 
   static String comment(TypedTable table) {

@@ -8,6 +8,7 @@ import dev.hookline.schema.OwnTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -65,7 +66,18 @@ public record Shop(ClickHouseClient writer, Path folder) {
   }
 
   public void fill() {
-    assertThat(TypedTables.fill(writer, List.of("202403"))).isEmpty();
+    assertThat(TypedTables.fill(writer, List.of("202403"), Sql.of("true"))).isEmpty();
+  }
+
+  /** Lets a filler do all the work that it has queued or finds now. */
+  public void fill(TypedTableFiller filler) {
+    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
+  }
+
+  /** Returns a filler as the worker makes it at its start. */
+  public TypedTableFiller newFiller() {
+    return new TypedTableFiller(
+        writer, TypedTables.list(writer).get(0), EventPosition.read(writer));
   }
 
   /** Returns the view's rows by event id, with spaces between the columns. */

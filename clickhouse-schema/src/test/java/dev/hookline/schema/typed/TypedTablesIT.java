@@ -32,6 +32,13 @@ class TypedTablesIT {
       Int64 | 1e3 | 1000
       Int64 | 1e300 | NULL
       Int64 | 19.5 | NULL
+      Int64 | 1234567890123456789.0 | 1234567890123456789
+      Int64 | 9007199254740993e0 | 9007199254740993
+      Int64 | 1.0000000000000000001 | NULL
+      Int64 | 1.0000000000000000000000000000000000000000001 | NULL
+      Int64 | 1e-40 | NULL
+      Int64 | 1e-400 | NULL
+      Int64 | "0E-8" | 0
       Int64 | "" | NULL
       Int64 | "-" | NULL
       Int64 | null | NULL
@@ -43,15 +50,20 @@ class TypedTablesIT {
       Decimal(6, 2) | "-0.29" | -0.29
       Decimal(6, 2) | 19.989999999999998 | 19.99
       Decimal(6, 2) | 30000000 | NULL
+      Decimal(6, 2) | 123456.78 | NULL
+      Decimal(6, 2) | 9999.995 | NULL
+      Decimal(6, 2) | -9999.994 | -9999.99
       Decimal(6, 2) | "1,5" | NULL
       Decimal(38, 9) | 1234567890123.123456789 | 1234567890123.123456789
       Float64 | 1.1e-7 | 1.1e-7
       Float64 | 1e999 | NULL
+      Float64 | 1e-400 | NULL
       Float64 | "nan" | NULL
       Bool | false | false
       Bool | "True" | true
       Bool | 2 | NULL
       String | {"a": [1]} | {"a":[1]}
+      String | 0.12345678901234567891 | 0.12345678901234567891
       String | null | NULL
       String | 123456789012345678901234567890 | 123456789012345678901234567890
       String | "\\ud83d\\uDE00 \\ud83d, \\\\ud83d \\"1e999\\ude00" | 😀 , \\ud83d "1e999
@@ -62,6 +74,11 @@ class TypedTablesIT {
       DateTime | "9999-12-31T00:00:00Z" | NULL
       DateTime | "03/02/2026" | NULL
       DateTime | "2026-03-01T25:61:00Z" | NULL
+      DateTime | "2026-03-01T09:00:99Z" | NULL
+      DateTime | "2026-03-01T09:00:00+99:00" | NULL
+      DateTime | "2026-03-30T09:00:00-03:30" | 2026-03-30 12:30:00
+      DateTime | "Mon, 02 Mar 2026 25:00:00 +0000" | NULL
+      DateTime | "00 Mar 2026 10:00:00 +0000" | NULL
       DateTime | 0 | NULL
       DateTime64(3) | 1772442000.123 | 2026-03-02 09:00:00.123
       DateTime64(3) | "1772442000123" | 2026-03-02 09:00:00.123
@@ -106,6 +123,32 @@ class TypedTablesIT {
     }
     assertThat(converted).hasSameElementsAs(CONVERSIONS.lines().toList());
     assertThat(shop.read("cents")).containsOnly("7");
+  }
+
+  @Test
+  void aLongNumberIsExactInATableWithoutADecimal() {
+    shop.store("e1", "{\"cents\": 1234567890123456789.0}");
+    shop.fill();
+    assertThat(shop.read("cents")).containsExactly("1234567890123456789");
+  }
+
+  @Test
+  void theUpgradeOfAViewWithADefinerReadsThePayloadsAgain() {
+    shop.store("e1", "{\"cents\": 7}");
+    shop.fill();
+    shop.expirePayloads();
+    shop.store("e2", "{\"cents\": 5}");
+    shop.fill();
+    shop.run(
+        "ALTER TABLE typed_orders UPDATE int64_cents = 0 WHERE event_id = 'e2' SETTINGS mutations_sync = 2");
+    shop.run(
+        "CREATE OR REPLACE VIEW migrated_own.orders DEFINER = hookline_tables SQL SECURITY DEFINER AS (SELECT 1) COMMENT 'Typed table of Hookline, revision 1'");
+
+    assertThat(shop.apply()).startsWith("upgraded migrated_own.orders");
+    shop.fill();
+
+    assertThat(shop.read("cents")).containsExactly("7", "5");
+    assertThat(shop.apply()).isEmpty();
   }
 
   @Test

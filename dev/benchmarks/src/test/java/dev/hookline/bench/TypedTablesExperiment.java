@@ -104,11 +104,11 @@ class TypedTablesExperiment {
     }
     TypedTableFiller filler =
         new TypedTableFiller(client, TypedTables.list(client).get(0), EventPosition.read(client));
-    filler.addMissing(TIMEOUT);
+    filler.fill(EventPosition.read(client), TIMEOUT);
     double millis = 0;
     for (int round = 0; round < ROUNDS; round++) {
       client.execute(events.bind("months_ago", 0).bind("count", 1_000));
-      millis += cpuMillis(() -> filler.addNew(EventPosition.read(client)));
+      millis += cpuMillis(() -> filler.fill(EventPosition.read(client), TIMEOUT));
     }
     assertThat(client.text("SELECT count() FROM hookline_own.payments", "TSV").strip())
         .isEqualTo(Integer.toString(months * EVENTS_PER_MONTH + ROUNDS * 1_000));

@@ -6,6 +6,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -85,6 +87,11 @@ public final class Erasures implements AutoCloseable {
   /** Returns whether nothing was ever erased. */
   public boolean isEmpty() {
     return store.synchronize(List.of()).isEmpty();
+  }
+
+  /** Copies the erasures of the file into ClickHouse, from where the worker reads them. */
+  public void synchronize() {
+    store.synchronize(List.of());
   }
 
   /** Returns a text, such as a catalog in JSON, with placeholders for all erased strings. */
@@ -162,6 +169,27 @@ public final class Erasures implements AutoCloseable {
     return sweep(false, progress);
   }
 
+  /**
+   * Sweeps some events, whatever earlier sweeps have covered. Call it before their payloads are
+   * deleted, because only a payload shows that the texts in a typed table are an erased person's.
+   *
+   * @param events an SQL condition on {@code normalized_events}
+   */
+  public void sweepEvents(Sql events) {
+    Set<Erasure> erasures = store.synchronize(List.of());
+    if (erasures.isEmpty()) {
+      return;
+    }
+    Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
+    MergeTreeTable table = Objects.requireNonNull(MergeTreeTable.all(writer).get(EVENTS));
+    Sql partitions =
+        Sql.of("SELECT DISTINCT _partition_id FROM normalized_events WHERE ${events}")
+            .with("events", events);
+    for (String partition : writer.strings(partitions)) {
+      sweepRows(scrubber, new SweptRows(table, partition, 0, events));
+    }
+  }
+
   private Map<String, Long> sweep(boolean allRows, Consumer<String> progress) {
     warnings.clear();
     Set<Erasure> erasures = store.synchronize(List.of());
@@ -227,7 +255,7 @@ public final class Erasures implements AutoCloseable {
   private long sweepRows(Scrubber scrubber, SweptRows rows) {
     try {
       long changedRows =
-          new PartitionSweep(writer, scrubber, rows).run(() -> fillTypedTables(rows));
+          new PartitionSweep(writer, scrubber, rows).run(events -> fillTypedTables(rows, events));
       clearTypedTexts(rows);
       return changedRows;
     } catch (ClickHouseException e) {
@@ -240,9 +268,9 @@ public final class Erasures implements AutoCloseable {
   }
 
   /** Gives the typed tables their numbers before payloads are removed. */
-  private void fillTypedTables(SweptRows rows) {
+  private void fillTypedTables(SweptRows rows, Sql events) {
     if (rows.table().name().equals(EVENTS)) {
-      warnings.addAll(TypedTables.fill(writer, List.of(rows.partition())));
+      warnings.addAll(TypedTables.fill(writer, List.of(rows.partition()), events));
     }
   }
 
@@ -257,6 +285,8 @@ public final class Erasures implements AutoCloseable {
         Replicas.awaitRunningInserts(writer);
         new TypedTexts(writer, table).clearErased(rows.partition());
       } else if (swept.equals(table.storedName())) {
+        // A restore can add a row long after the erasure of its event.
+        new TypedTexts(writer, table).clearErased(rows.partition());
         new TypedTexts(writer, table).clearNamed(rows.partition());
       }
     }

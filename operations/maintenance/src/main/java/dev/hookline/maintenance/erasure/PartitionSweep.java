@@ -22,6 +22,11 @@ import java.util.stream.Collectors;
 final class PartitionSweep {
 
   private static final int MAX_PAGE_ROWS = 20_000;
+
+  /** Each 10 kB of a payload count as another row, so a page has about 200 MB at most. */
+  private static final String ROWS_WITH_PAYLOADS =
+      "count() + intDiv(sum(if(payload.null, 0, least(payload_size, 1048576))), 10000)";
+
   private static final int MAX_ROUNDS = 5;
 
   /** The block numbers of a page, both inclusive. A merge moves no row to another page. */
@@ -95,9 +100,9 @@ final class PartitionSweep {
    * Changes the rows, and returns their number. It reads changed pages again until they are clean,
    * because another sweep may have replaced a value between the read and the mutation.
    *
-   * @param beforeChange runs before each mutation
+   * @param beforeRemoval runs before payloads are removed, and gets an SQL condition for their rows
    */
-  long run(Runnable beforeChange) {
+  long run(Consumer<Sql> beforeRemoval) {
     List<Page> pages = pages();
     long changedRows = 0;
     for (int round = 0; !pages.isEmpty(); round++) {
@@ -107,7 +112,7 @@ final class PartitionSweep {
                 .formatted(rows.table().name(), MAX_ROUNDS));
       }
       List<Page> dirtyPages = new ArrayList<>();
-      Replacements replacements = new Replacements(writer, rows, beforeChange);
+      Replacements replacements = new Replacements(writer, rows, beforeRemoval);
       ValueVisitor collector =
           (column, stored, scrubbed, isChanged) -> {
             if (isChanged) {
@@ -133,13 +138,18 @@ final class PartitionSweep {
     if (!rows.hasBlockNumbers()) {
       return List.of(new Page(0, Long.MAX_VALUE));
     }
+    boolean hasPayloads =
+        columns.stream().anyMatch(rows::isPayload) && rows.table().hasColumn("payload_size");
     String sql =
         """
         SELECT min(block) AS first_block, max(block) AS last_block FROM (
             SELECT block, sum(n) OVER (ORDER BY block) AS total
-            FROM (SELECT _block_number AS block, count() AS n FROM %s WHERE %s GROUP BY block))
+            FROM (SELECT _block_number AS block, %s AS n FROM %s WHERE %s GROUP BY block))
         GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first_block"""
-            .formatted(rows.table().quoted(), rows.condition());
+            .formatted(
+                hasPayloads ? ROWS_WITH_PAYLOADS : "count()",
+                rows.table().quoted(),
+                rows.condition());
     return writer.list(rows.bind(sql).bind("page_rows", MAX_PAGE_ROWS), Page.class);
   }
 

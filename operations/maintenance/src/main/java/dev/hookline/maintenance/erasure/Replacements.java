@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -40,15 +41,15 @@ final class Replacements {
 
   private final ClickHouseClient writer;
   private final SweptRows rows;
-  private final Runnable beforeChange;
+  private final Consumer<Sql> beforeRemoval;
   private final BufferedInserts inserts;
   private final Set<Column> changedColumns = new LinkedHashSet<>();
   private final Set<String> stagedKeys = new HashSet<>();
   private String valuesTable = "";
   private long stagedChars;
 
-  Replacements(ClickHouseClient writer, SweptRows rows, Runnable beforeChange) {
-    this.beforeChange = beforeChange;
+  Replacements(ClickHouseClient writer, SweptRows rows, Consumer<Sql> beforeRemoval) {
+    this.beforeRemoval = beforeRemoval;
     this.writer = writer.withTimeout(MUTATION_TIMEOUT);
     this.rows = rows;
     this.inserts = new BufferedInserts(writer);
@@ -103,8 +104,10 @@ final class Replacements {
     if (changedColumns.isEmpty()) {
       return;
     }
-    beforeChange.run();
     inserts.flush();
+    changedColumns.stream()
+        .filter(rows::isPayload)
+        .forEach(payload -> beforeRemoval.accept(Sql.of(hasOldValue(payload))));
     // A mutation cannot change a key. On a replicated table it cannot read the staged values.
     Map<Boolean, List<Column>> needsRewrite =
         changedColumns.stream()

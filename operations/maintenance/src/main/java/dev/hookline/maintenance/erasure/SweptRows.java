@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  * the rows that FINAL hides.
  *
  * @param firstBlock 0 for all rows
+ * @param filter a further SQL condition
  */
-record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
+record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql filter) {
 
   private static final Pattern TEXT_TYPE =
       Pattern.compile("(Array\\()?(LowCardinality\\()?(Nullable\\()?String\\)*");
@@ -35,6 +36,10 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
           "topic",
           "topic_id",
           "scope");
+
+  SweptRows(MergeTreeTable table, String partition, long firstBlock) {
+    this(table, partition, firstBlock, Sql.of("true"));
+  }
 
   /** Returns the columns that an erasure may change: strings and arrays of strings. */
   static List<Column> textColumns(MergeTreeTable table) {
@@ -71,12 +76,12 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
 
   /** Returns an SQL condition for these rows. Pass the finished statement to {@link #bind}. */
   String condition() {
+    String all = "_partition_id = {partition:String} AND ${filter}";
     if (firstBlock == 0) {
-      return "_partition_id = {partition:String}";
+      return all;
     }
     // The name of a part, such as all_3_9_1, has its last block. So older parts are not read.
-    String newParts =
-        "_partition_id = {partition:String} AND toInt64(splitByChar('_', _part)[3]) >= {first_block:Int64}";
+    String newParts = all + " AND toInt64(splitByChar('_', _part)[3]) >= {first_block:Int64}";
     return hasBlockNumbers() ? newParts + " AND _block_number >= {first_block:Int64}" : newParts;
   }
 
@@ -93,6 +98,9 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
 
   /** Binds the values of {@link #condition}. */
   Sql bind(String statement) {
-    return Sql.of(statement).bind("partition", partition).bind("first_block", firstBlock);
+    return Sql.of(statement)
+        .with("filter", filter)
+        .bind("partition", partition)
+        .bind("first_block", firstBlock);
   }
 }

@@ -7,6 +7,7 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -81,6 +82,8 @@ public record Recovery(
       throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
+    // The worker's retention must know all erasures before old payloads come back.
+    erasures.synchronize();
     restore.run();
     progress.accept("looking for a truncation of Kafka's log");
     List<Truncation> truncations;
@@ -116,7 +119,8 @@ public record Recovery(
             step -> progress.accept("rebuild: " + step));
     // The worker does not find restored events, because they keep their block numbers.
     progress.accept("filling the typed tables");
-    TypedTables.fill(writer, EventPosition.read(writer).lastBlocks().keySet()).forEach(progress);
+    List<String> unfilledTables =
+        TypedTables.fill(writer, EventPosition.read(writer).lastBlocks().keySet(), Sql.of("true"));
     // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
     // fail.
     erasures.sweep(progress);
@@ -126,7 +130,7 @@ public record Recovery(
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
     job.recoveryFinished();
-    return new RecoveryResult(duplicates, truncations, missing, rebuild, audit);
+    return new RecoveryResult(duplicates, truncations, missing, rebuild, unfilledTables, audit);
   }
 
   private static Instant now() {

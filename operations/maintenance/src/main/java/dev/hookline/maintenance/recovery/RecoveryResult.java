@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param removedDuplicates stored rows beyond the first of each event
  * @param truncations those that this recovery or a recent one has found
  * @param missing the span in which accepted events may be missing; empty if no gap was found
+ * @param unfilledTables a message for each typed table that still lacks rows
  * @param audit the full audit at the end
  */
 public record RecoveryResult(
@@ -18,4 +19,5 @@ public record RecoveryResult(
     List<Truncation> truncations,
     Optional<MissingSpan> missing,
     RebuildResult rebuild,
+    List<String> unfilledTables,
     AuditReport audit) {}

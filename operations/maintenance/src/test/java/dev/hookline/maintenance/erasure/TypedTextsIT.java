@@ -6,10 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.typed.EventPosition;
 import dev.hookline.schema.typed.Shop;
 import dev.hookline.schema.typed.TypedTableFiller;
-import dev.hookline.schema.typed.TypedTables;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -65,6 +63,7 @@ class TypedTextsIT {
         List.of("1 NULL NULL eur", "2 NULL NULL eur", "3 bob@example.com Elm eur");
 
     erasures.sweep(step -> {});
+    shop.fill();
     assertThat(shop.read(COLUMNS)).isEqualTo(erased);
     assertThat(
             shop.run(
@@ -72,16 +71,36 @@ class TypedTextsIT {
         .as("the bytes behind a NULL")
         .containsExactly("", "");
 
-    TypedTableFiller worker =
-        new TypedTableFiller(
-            shop.writer(),
-            TypedTables.list(shop.writer()).get(0),
-            EventPosition.read(shop.writer()));
+    TypedTableFiller worker = shop.newFiller();
     shop.store("e2", ORDER.formatted(2, "note", "ann"));
-    worker.addNew(EventPosition.read(shop.writer()));
+    shop.fill(worker);
     erasures.sweepNew(step -> {});
     shop.fill();
     assertThat(shop.read(COLUMNS)).isEqualTo(erased);
+  }
+
+  @Test
+  void aRowThatIsRestoredAfterTheErasureOfItsEventLosesItsTexts() {
+    shop.store("e1", ORDER.formatted(1, "note", "ann"));
+    shop.fill();
+    List<String> backup = shop.run("SELECT * FROM typed_orders FORMAT JSONEachRow");
+    erasures.sweep(step -> {});
+
+    shop.run("INSERT INTO typed_orders FORMAT JSONEachRow " + backup.get(0));
+    assertThat(shop.read("street")).containsExactly("Elm");
+    erasures.sweepNew(step -> {});
+
+    assertThat(shop.read(COLUMNS)).containsExactly("1 NULL NULL eur");
+  }
+
+  @Test
+  void anErasureDoesNotWaitForTheRowsOfOtherEvents() {
+    shop.store("e1", ORDER.formatted(1, "email", "ann"));
+    shop.store("e2", ORDER.formatted(2, "email", "bob"));
+
+    erasures.sweep(step -> {});
+
+    assertThat(shop.read(COLUMNS)).containsExactly("1 NULL NULL eur");
   }
 
   @Test
