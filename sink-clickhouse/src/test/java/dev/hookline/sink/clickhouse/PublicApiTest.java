@@ -58,7 +58,8 @@ class PublicApiTest {
 
   private static Stream<String> signaturesOf(Class<?> type) {
     return Stream.of(
-            Stream.of(type.toGenericString()),
+            // Only newer JDKs print these modifiers.
+            Stream.of(type.toGenericString().replaceFirst(" (non-)?sealed ", " ")),
             Stream.concat(
                     Stream.ofNullable(type.getGenericSuperclass()),
                     Stream.of(type.getGenericInterfaces()))
