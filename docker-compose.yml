@@ -300,6 +300,8 @@ services:
 
   kafka:
     image: apache/kafka:4.4.0
+    # Waits while the disk is full, because a start could then lose all topics.
+    command: [bash, /usr/local/bin/start-kafka, /etc/kafka/docker/run]
     mem_limit: 1g  # heap 256m; the rest is mostly page cache
     healthcheck:
       <<: *health
@@ -336,6 +338,7 @@ services:
       KAFKA_LOG_INITIAL_TASK_DELAY_MS: "3600000"
     volumes:
       - kafka-data:/var/lib/kafka/data
+      - ./deploy/docker/start-kafka:/usr/local/bin/start-kafka:ro
 
   # In memory only: what is lost with it is saved work. When full, it evicts the oldest claims.
   redis:
