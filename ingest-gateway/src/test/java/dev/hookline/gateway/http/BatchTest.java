@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -98,6 +99,52 @@ class BatchTest implements EventPublisher {
     assertThat(published).isEmpty();
   }
 
+  /** Each character stands for one byte. C1 81 and E0 81 81 are overlong encodings of "A". */
+  @Test
+  void differentIdsNeverBecomeOne() {
+    List<String> ids =
+        List.of(
+            "'A'",
+            "'\u00c1\u0081'",
+            "'\u00e0\u0081\u0081'",
+            "'\\ud800'",
+            "'\\ud801'",
+            "'\\u0000'",
+            "1",
+            "1.0",
+            "1e0",
+            "9007199254740992",
+            "9007199254740993",
+            "1".repeat(50) + "1",
+            "1".repeat(50) + "2",
+            "'" + "a".repeat(5_000) + "1'",
+            "'" + "a".repeat(5_000) + "2'");
+    String body =
+        ids.stream()
+            .map(id -> "{'id':" + id + "}")
+            .collect(Collectors.joining())
+            .replace('\'', '"');
+    Queue<String> eventIds = new ConcurrentLinkedQueue<>();
+    outcomeOfId =
+        id -> {
+          eventIds.add(id);
+          return CompletableFuture.completedFuture(CONFIRMED);
+        };
+
+    assertThat(start(body.getBytes(ISO_8859_1), TIMEOUT).response().join().status()).isEqualTo(200);
+    assertThat(eventIds).hasSameSizeAs(ids).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void nothingMayFollowTheLastElement() {
+    for (String batch : List.of("[{}]", "{}\n{}\n")) {
+      for (String rest : List.of("x", "\0", "\0{}", "]", "}", ",", "\"", "{", "[]", "\uFEFF{}")) {
+        assertRefused(batch + rest, 400, "nothing is stored");
+      }
+    }
+    assertThat(published).isEmpty();
+  }
+
   @Test
   void oneUnconfirmedElementFailsTheBatchAndARegroupedRetrySkipsWhatIsStored() {
     outcomeOfId =
@@ -171,8 +218,11 @@ class BatchTest implements EventPublisher {
   }
 
   private PendingResponse start(String body, Duration timeout) {
-    Delivery delivery =
-        new Delivery("acme", "custom-a", token("secret"), body.getBytes(UTF_8), Instant.EPOCH);
+    return start(body.getBytes(UTF_8), timeout);
+  }
+
+  private PendingResponse start(byte[] body, Duration timeout) {
+    Delivery delivery = new Delivery("acme", "custom-a", token("secret"), body, Instant.EPOCH);
     return handler.handle(delivery, requests.tryEnter().orElseThrow(), Deadline.in(timeout));
   }
 

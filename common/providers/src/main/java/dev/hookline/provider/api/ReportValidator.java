@@ -10,6 +10,7 @@ import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.Limits;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.json.Text;
 import dev.hookline.provider.json.Timestamps;
 import java.io.IOException;
 import java.time.Instant;
@@ -36,7 +37,12 @@ final class ReportValidator {
 
   private record Field(String name, boolean required, Rule rule) {}
 
-  private static final Rule ID = text(Limits.MAX_ID_LENGTH);
+  /** NUL and malformed text are stored as U+FFFD, so two ids with them could become one. */
+  private static final Rule ID =
+      new Rule(
+          "a text of 1 to " + Limits.MAX_ID_LENGTH + " characters, in valid UTF-8 and without NUL",
+          text(Limits.MAX_ID_LENGTH).accepts().and(id -> !Text.clean(id).contains("\uFFFD")));
+
   private static final Rule TEXT = text(Limits.MAX_TEXT_LENGTH);
   private static final Rule TIME =
       new Rule(
@@ -103,7 +109,7 @@ final class ReportValidator {
     }
     try {
       JsonBody.validate(contentType, delivery.body());
-      Map<String, String> values = read(delivery.body(), fields);
+      Map<String, String> values = read(Text.cleanUtf8(delivery.body()), fields);
       for (Field field : fields) {
         validateValue(field, values, delivery.receivedAt());
       }

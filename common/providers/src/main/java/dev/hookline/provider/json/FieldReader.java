@@ -140,7 +140,7 @@ public final class FieldReader {
       case VALUE_STRING ->
           isOverlong()
               ? new JsonValue(JsonValue.Kind.OVERLONG, "")
-              : new JsonValue(JsonValue.Kind.STRING, Text.clean(parser.getText()));
+              : new JsonValue(JsonValue.Kind.STRING, string());
       case VALUE_NUMBER_INT ->
           new JsonValue(
               JsonValue.Kind.INTEGER,
@@ -155,6 +155,16 @@ public final class FieldReader {
       case START_ARRAY -> new JsonValue(JsonValue.Kind.ARRAY, "");
       default -> new JsonValue(JsonValue.Kind.NULL, "");
     };
+  }
+
+  /**
+   * Decodes the current string from its bytes. The parser only validates it, because it would read
+   * malformed UTF-8 such as C1 81 as ASCII, which would make two different ids equal.
+   */
+  private String string() throws IOException {
+    int start = (int) parser.currentTokenLocation().getByteOffset();
+    parser.finishToken();
+    return new RawJson(json, start).text(MAX_VALUE_BYTES);
   }
 
   /**

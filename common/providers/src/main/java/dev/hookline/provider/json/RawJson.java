@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The position of a large value in a body that the parser has validated. The value is decoded on
- * demand and only in part, whereas the parser would allocate all of it.
+ * The position of a value in a body that the parser has validated. The value is decoded on demand
+ * and only in part, whereas the parser would allocate all of it.
  *
  * @param start the offset of the opening quote, bracket or brace
  */

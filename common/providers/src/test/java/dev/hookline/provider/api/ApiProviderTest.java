@@ -1,5 +1,6 @@
 package dev.hookline.provider.api;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,6 +153,15 @@ class ApiProviderTest {
           """)
   void saysWhatIsWrongWithAReport(String type, String more, String expected) {
     assertThat(error(type, body(more), ContentType.JSON).orElseThrow()).contains(expected);
+  }
+
+  /** Each character stands for one byte. The job would store all of these as U+FFFD. */
+  @ParameterizedTest
+  @CsvSource({"\\ud800", "\\u0000", "\u00c1\u0081"})
+  void rejectsAnIdThatCannotBeStoredAsItIs(String id) {
+    byte[] body = ("{\"id\":\"a" + id + "\",\"service\":\"orders\"}").getBytes(ISO_8859_1);
+
+    assertThat(error("deployment", body, ContentType.JSON)).get().asString().contains("'id'");
   }
 
   @Test
