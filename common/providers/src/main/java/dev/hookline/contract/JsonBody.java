@@ -77,6 +77,10 @@ public final class JsonBody {
       throw new MalformedBodyException(
           "a form must start with a field name, such as 'payload'; for JSON, set Content-Type to application/json");
     }
+    if (contentType == ContentType.FORM && hasSecondPayload(body)) {
+      throw new MalformedBodyException(
+          "the form has more than one field 'payload'; send each in a request of its own");
+    }
     try (JsonParser parser = parser(contentType, body)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new MalformedBodyException("the JSON must be an object");
@@ -99,19 +103,24 @@ public final class JsonBody {
 
   /** Returns whether a form has the field {@code payload}. */
   public static boolean hasPayloadField(byte[] form) {
-    return payloadStart(form) >= 0;
+    return payloadStart(form, 0) >= 0;
+  }
+
+  private static boolean hasSecondPayload(byte[] form) {
+    int first = payloadStart(form, 0);
+    return first >= 0 && payloadStart(form, indexOf(form, (byte) '&', first) + 1) >= 0;
   }
 
   private static byte[] payloadOfForm(byte[] body) throws MalformedBodyException {
-    int start = payloadStart(body);
+    int start = payloadStart(body, 0);
     if (start < 0) {
       throw new MalformedBodyException("the form has no field 'payload'");
     }
     return percentDecode(body, start, indexOf(body, (byte) '&', start));
   }
 
-  private static int payloadStart(byte[] form) {
-    for (int start = 0; start < form.length; start = indexOf(form, (byte) '&', start) + 1) {
+  private static int payloadStart(byte[] form, int from) {
+    for (int start = from; start < form.length; start = indexOf(form, (byte) '&', start) + 1) {
       if (startsWith(form, PAYLOAD, start)) {
         return start + PAYLOAD.length;
       }
@@ -119,7 +128,12 @@ public final class JsonBody {
     return -1;
   }
 
-  private static byte[] percentDecode(byte[] body, int start, int end)
+  /**
+   * Decodes the escapes and plus signs in a part of a form. The end is exclusive.
+   *
+   * @throws MalformedBodyException if two hex digits do not follow a percent sign
+   */
+  public static byte[] percentDecode(byte[] body, int start, int end)
       throws MalformedBodyException {
     ByteArrayOutputStream out = new ByteArrayOutputStream(end - start);
     for (int i = start; i < end; i++) {
@@ -130,7 +144,8 @@ public final class JsonBody {
         int high = i + 2 < end ? Character.digit(body[i + 1], 16) : -1;
         int low = i + 2 < end ? Character.digit(body[i + 2], 16) : -1;
         if (high < 0 || low < 0) {
-          throw new MalformedBodyException("invalid percent-encoding in the form at byte " + i);
+          throw new MalformedBodyException(
+              "invalid percent-encoding in the form at byte " + i + "; send % as %25");
         }
         out.write(high << 4 | low);
         i += 2;

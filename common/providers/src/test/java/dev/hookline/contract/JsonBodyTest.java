@@ -109,6 +109,14 @@ class JsonBodyTest {
         .hasMessageContaining("percent-encoding");
   }
 
+  @Test
+  void aFormWithASecondPayloadIsRejected() {
+    byte[] form = "payload=%7B%7D&a=1&payload=%7B%7D".getBytes(UTF_8);
+
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, form))
+        .hasMessageContaining("more than one field 'payload'");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"{\"name\":", " \n{\"name\":", "\uFEFF{\"name\":", "["})
   void signedJsonIsNoForm(String start) {

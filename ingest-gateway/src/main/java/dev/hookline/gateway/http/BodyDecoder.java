@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.http.InFlightRequests.Permit;
 import dev.hookline.provider.Delivery;
@@ -15,9 +17,11 @@ import dev.hookline.provider.custom.CustomProvider;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -29,6 +33,8 @@ final class BodyDecoder {
   /** A form of many short fields needs this many times its size in memory. */
   private static final long FORM_MEMORY_FACTOR = 40;
 
+  private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\\s\";]+)");
+
   private BodyDecoder() {}
 
   static Delivery decode(CustomProvider provider, Delivery received, Permit permit)
@@ -39,7 +45,7 @@ final class BodyDecoder {
         provider.usesBearerToken()
             && contentType(provider, delivery) == ContentType.FORM
             && !JsonBody.hasPayloadField(delivery.body());
-    return isFlatForm ? delivery.withBody(formToJson(delivery.body(), permit)) : delivery;
+    return isFlatForm ? delivery.withBody(formToJson(delivery, permit)) : delivery;
   }
 
   static boolean isGzip(Delivery delivery) {
@@ -80,21 +86,51 @@ final class BodyDecoder {
       return inflated;
     } catch (IOException | StackOverflowError e) { // the JDK recurses for each empty member
       throw new RefusedDeliveryException(
-          Problem.MALFORMED_BODY, "the body is not valid gzip; check the header Content-Encoding");
+          Problem.MALFORMED_BODY,
+          "the body is not valid gzip from its first byte to its last; check the header"
+              + " Content-Encoding, and send nothing after the compressed data");
     }
   }
 
-  /** The values are strings. The values of a repeated name become an array. */
-  private static byte[] formToJson(byte[] body, Permit permit) throws RefusedDeliveryException {
+  /**
+   * Reads a form as UTF-8 if it is valid UTF-8, because some clients declare ISO-8859-1 for any
+   * body. Reads any other form in its declared charset.
+   */
+  private static byte[] formToJson(Delivery form, Permit permit) throws RefusedDeliveryException {
+    byte[] body = form.body();
     if (body.length > MAX_FORM_BYTES) {
       throw tooLarge("the form", MAX_FORM_BYTES);
     }
     reserve(permit, FORM_MEMORY_FACTOR * body.length);
+    try {
+      if (decodeExactly(JsonBody.percentDecode(body, 0, body.length), UTF_8).isPresent()) {
+        return readFields(body, UTF_8).toString().getBytes(UTF_8);
+      }
+      // The line feed keeps the hash apart from that of a form with the same text in UTF-8.
+      return (readFields(body, declaredCharset(form)) + "\n").getBytes(UTF_8);
+    } catch (MalformedBodyException e) {
+      throw new RefusedDeliveryException(Problem.MALFORMED_BODY, e.getMessage());
+    }
+  }
+
+  /** Returns UTF-8 if the charset is missing or not supported. */
+  private static Charset declaredCharset(Delivery form) {
+    Matcher name = CHARSET.matcher(form.headers().first("Content-Type").orElse(""));
+    try {
+      Charset charset = name.find() ? Charset.forName(name.group(1)) : UTF_8;
+      return charset.canEncode() ? charset : UTF_8;
+    } catch (IllegalArgumentException e) {
+      return UTF_8;
+    }
+  }
+
+  /** The values are strings. The values of a repeated name become an array. */
+  private static ObjectNode readFields(byte[] form, Charset charset) throws MalformedBodyException {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    for (String field : new String(body, UTF_8).split("&+", 0)) {
+    for (String field : new String(form, ISO_8859_1).split("&+", 0)) {
       String[] nameAndValue = field.split("=", 2);
-      String name = percentDecode(nameAndValue[0]);
-      String value = nameAndValue.length == 2 ? percentDecode(nameAndValue[1]) : "";
+      String name = readText(nameAndValue[0], charset);
+      String value = nameAndValue.length == 2 ? readText(nameAndValue[1], charset) : "";
       JsonNode previous = json.get(name);
       if (previous == null) {
         json.put(name, value);
@@ -104,16 +140,25 @@ final class BodyDecoder {
         json.putArray(name).add(previous).add(value);
       }
     }
-    return json.toString().getBytes(UTF_8);
+    return json;
   }
 
-  private static String percentDecode(String text) throws RefusedDeliveryException {
-    try {
-      return URLDecoder.decode(text, UTF_8);
-    } catch (IllegalArgumentException e) {
-      throw new RefusedDeliveryException(
-          Problem.MALFORMED_BODY, "invalid percent-encoding in the form; send % as %25");
-    }
+  private static String readText(String encoded, Charset charset) throws MalformedBodyException {
+    byte[] bytes = JsonBody.percentDecode(encoded.getBytes(ISO_8859_1), 0, encoded.length());
+    return decodeExactly(bytes, charset)
+        .orElseThrow(
+            () ->
+                new MalformedBodyException(
+                    "the form is not valid "
+                        + charset
+                        + "; send UTF-8, or name its charset in the header Content-Type,"
+                        + " such as '; charset=ISO-8859-1'"));
+  }
+
+  /** Returns empty unless the text encodes to the same bytes, so no two inputs give one text. */
+  private static Optional<String> decodeExactly(byte[] bytes, Charset charset) {
+    return Optional.of(new String(bytes, charset))
+        .filter(text -> Arrays.equals(text.getBytes(charset), bytes));
   }
 
   private static void reserve(Permit permit, long bytes) throws RefusedDeliveryException {
@@ -129,19 +174,30 @@ final class BodyDecoder {
             .formatted(subject, limit, limit >> 20));
   }
 
+  /**
+   * Finds the bytes that the JDK ignores: all from the first invalid header of a later member on.
+   * Commons Compress reports them too, but it holds a member's file name in memory, without a
+   * limit.
+   */
   private static final class GzipBody extends GZIPInputStream {
-    private final ByteBuffer body;
+    private static final int TRAILER_BYTES = 8;
+
+    /** How many bytes of the body follow those that the inflater has been given. */
+    private int notYetGiven;
 
     GzipBody(byte[] body) throws IOException {
       super(new ByteArrayInputStream(body));
-      this.body = ByteBuffer.wrap(body).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /**
-     * The JDK ignores all from a damaged member on. A whole body ends with its last member's size.
-     */
+    @Override
+    protected void fill() throws IOException {
+      super.fill();
+      notYetGiven = in.available();
+    }
+
+    /** Checks, at the end of the stream, that only a trailer follows the inflated bytes. */
     void validateEnd() throws ZipException {
-      if (body.getInt(body.limit() - Integer.BYTES) != inf.getBytesWritten()) {
+      if (inf.getRemaining() + notYetGiven != TRAILER_BYTES) {
         throw new ZipException("bytes follow the last member");
       }
     }
