@@ -16,6 +16,7 @@ import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.WebhookNormalizer;
 import java.lang.management.ManagementFactory;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,8 +61,12 @@ class CorruptedPayloadsTest {
       assertThat(thread.getCurrentThreadAllocatedBytes() - before)
           .as("bytes allocated for %s", mutant)
           .isLessThan(MAX_ALLOCATED_FOR_ANY_BODY + MAX_ALLOCATED_PER_BYTE * mutant.body().length);
+      Instant timeAtGateway = WebhookNormalizer.payloadTime(mutant).orElse(Instant.EPOCH);
       if (result instanceof Normalized normalized) {
         events++;
+        assertThat(normalized.event().time().payloadTime())
+            .as("%s", mutant)
+            .isEqualTo(timeAtGateway);
         assertThatCode(() -> encoder.encode(normalized.event()))
             .as("%s", mutant)
             .doesNotThrowAnyException();

@@ -83,6 +83,28 @@ public final class WebhookNormalizer implements Normalizer {
             EventObjects.of(provider, parsed, extracted.credit())));
   }
 
+  /**
+   * Returns the time that {@link #normalize} finds in a record's payload, without making its
+   * objects. Never throws, because a record that cannot be read becomes a reject in the job.
+   *
+   * @return empty if the payload has no time or cannot be read
+   */
+  public static Optional<Instant> payloadTime(WebhookRecord record) {
+    String source = record.identity().source();
+    if (CustomSources.isCustom(source)) {
+      return Timestamps.inRange(record.eventTime());
+    }
+    try {
+      Provider provider = Providers.find(source).orElseThrow();
+      byte[] json = JsonBody.json(record.contentType(), record.body());
+      byte[] stored = Payload.of(record.body(), json, record.contentType()).json();
+      Fields fields = readFields(json, stored, provider.requiredFields(record.eventType()));
+      return provider.extract(record.eventType(), fields).time();
+    } catch (MalformedBodyException | RuntimeException e) {
+      return Optional.empty();
+    }
+  }
+
   /** The gateway has resolved all that is known about a custom source's event. */
   private NormalizeResult normalizeCustom(WebhookRecord record, Receipt receipt) {
     Payload payload;
@@ -93,7 +115,7 @@ public final class WebhookNormalizer implements Normalizer {
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
-    ExtractedEvent extracted = ExtractedEvent.at(Timestamps.inRange(record.eventTime()));
+    ExtractedEvent extracted = ExtractedEvent.at(payloadTime(record));
     return new Normalized(
         new NormalizedEvent(
             record.identity(),

@@ -15,6 +15,7 @@ enum Problem {
   TOO_LARGE(413, "too-large", "The body is too large"),
   UNSUPPORTED_MEDIA_TYPE(415, "media-type", "The body's media type or encoding is not supported"),
   RATE_LIMITED(429, "rate", "The organisation exceeds its rate limit"),
+  TOO_MANY_MONTHS(429, "months", "The organisation's events have times in too many months"),
   BUSY(503, "busy", "The gateway is busy"),
   NOT_CONFIRMED(503, "not-confirmed", "Kafka has not confirmed the event"),
   INTERNAL(503, "internal", "Internal error");
@@ -53,6 +54,7 @@ enum Problem {
           INVALID_REPORT,
           UNSUPPORTED_MEDIA_TYPE,
           RATE_LIMITED,
+          TOO_MANY_MONTHS,
           NOT_CONFIRMED ->
           true;
       default -> false;

@@ -18,7 +18,9 @@ import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,15 +49,18 @@ final class WebhookHandler {
   private final EventPublisher publisher;
   private final Executor writers;
   private final GatewayMetrics metrics;
+  private final MonthLimit months;
   private final BatchWindow batches = new BatchWindow();
 
   /**
    * The state that all records of one request share. {@code failed} lets a batch log only its first
-   * failure.
+   * failure. With a {@code refusal}, nothing is published, but a retry of stored events is still
+   * answered as a duplicate.
    */
-  private record Attempt(Claims claims, Deadline deadline, AtomicBoolean failed) {
-    Attempt(Claims claims, Deadline deadline) {
-      this(claims, deadline, new AtomicBoolean());
+  private record Attempt(
+      Claims claims, Deadline deadline, Optional<WebhookResponse> refusal, AtomicBoolean failed) {
+    Attempt(Claims claims, Deadline deadline, Optional<WebhookResponse> refusal) {
+      this(claims, deadline, refusal, new AtomicBoolean());
     }
   }
 
@@ -66,6 +71,25 @@ final class WebhookHandler {
       EventPublisher publisher,
       Executor writers,
       GatewayMetrics metrics) {
+    this(
+        validator,
+        recordLimit,
+        claims,
+        publisher,
+        writers,
+        metrics,
+        new MonthLimit(System::nanoTime));
+  }
+
+  WebhookHandler(
+      DeliveryValidator validator,
+      RecordLimit recordLimit,
+      Claims claims,
+      EventPublisher publisher,
+      Executor writers,
+      GatewayMetrics metrics,
+      MonthLimit months) {
+    this.months = months;
     this.validator = validator;
     this.recordLimit = recordLimit;
     this.claims = claims;
@@ -125,9 +149,18 @@ final class WebhookHandler {
         records.add(record);
       }
     }
-    Attempt attempt = new Attempt(claims.forBatches(), deadline);
+    // A large batch takes several checkpoints, and each should get only some of its months.
+    records.sort(Comparator.comparing(record -> record.eventTime().orElse(Instant.EPOCH)));
+    Optional<WebhookResponse> refusal = months.admit(batch.org(), records);
+    Attempt attempt = new Attempt(claims.forBatches(), deadline, refusal);
+    PendingResponse pending =
+        batches.store(records, slices.size(), record -> claim(record, attempt), deadline);
     return onWriter(
-        batches.store(records, slices.size(), record -> claim(record, attempt), deadline));
+        new PendingResponse(
+            pending
+                .response()
+                .thenApply(result -> result.isStored() ? result : refusal.orElse(result)),
+            pending.bodyReleased()));
   }
 
   private PendingResponse handleEvent(
@@ -152,9 +185,11 @@ final class WebhookHandler {
       return PendingResponse.of(WebhookResponse.handshake(handshake.field(), handshake.value()));
     }
     WebhookRecord record = record(delivery, contentType, (Identified) result);
-    return recordLimit.fits(RecordCodec.encode(record))
-        ? onWriter(claim(record, new Attempt(claims, deadline)))
-        : tooLarge("the body", record);
+    if (!recordLimit.fits(RecordCodec.encode(record))) {
+      return tooLarge("the body", record);
+    }
+    Optional<WebhookResponse> refusal = months.admit(delivery.org(), List.of(record));
+    return onWriter(claim(record, new Attempt(claims, deadline, refusal)));
   }
 
   private PendingResponse tooLarge(String subject, WebhookRecord record) {
@@ -192,9 +227,14 @@ final class WebhookHandler {
     boolean isDuplicate =
         claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
             && repeats(record, published.contentHash());
-    return isDuplicate
-        ? PendingResponse.of(WebhookResponse.duplicate(record.identity()))
-        : publish(record, claim, attempt);
+    if (isDuplicate) {
+      return PendingResponse.of(WebhookResponse.duplicate(record.identity()));
+    }
+    if (attempt.refusal().isPresent()) {
+      var unused = claim.release();
+      return PendingResponse.of(attempt.refusal().get());
+    }
+    return publish(record, claim, attempt);
   }
 
   /** Returns whether a record with a known identity is a duplicate, and not a conflict. */

@@ -93,8 +93,7 @@ record WebhookResponse(
     return new WebhookResponse(status, outcome, "application/json", fields, Optional.empty(), true);
   }
 
-  private static WebhookResponse problem(
-      Problem problem, String detail, Optional<Duration> retryAfter) {
+  static WebhookResponse problem(Problem problem, String detail, Optional<Duration> retryAfter) {
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     fields.put("type", problem.type());
     fields.put("title", problem.title());
