@@ -22,6 +22,23 @@ public record LocalInstallation(
    */
   public record LocalProcess(String name, String state, long pid) {}
 
+  /** Returns one line for each process that is not up, except Redis, which only saves work. */
+  public List<String> outages() {
+    return processes.stream()
+        .filter(process -> !process.state().equals("up") && !process.name().equals("redis"))
+        .map(process -> "the process %s is %s".formatted(process.name(), describe(process)))
+        .toList();
+  }
+
+  private String describe(LocalProcess process) {
+    if (!process.state().equals("stopped")) {
+      return process.state() + ": see 'hookline logs " + process.name() + "'";
+    }
+    return fullDisk.isPresent()
+        ? "stopped while the disk is full"
+        : "stopped for a recovery: if that was interrupted, run 'hookline recover' again";
+  }
+
   /** Finds the installation that is up in the context's home directory. */
   public static Optional<LocalInstallation> find(CliContext context) {
     return CliPlugin.all().stream()

@@ -9,6 +9,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import java.io.IOException;
@@ -74,7 +75,7 @@ class PowerCutIT {
     freezeWhen("SELECT count() FROM normalized_events WHERE kafka_offset = 0", recover);
 
     cutPower(/* partlyWrittenBack= */ true);
-    stack.start("a recovery was interrupted: run 'hookline recover' again");
+    stack.start(RecoveryState.UNFINISHED.problem().orElseThrow().reason());
     stack.run(recover);
 
     stack.drain();

@@ -6,6 +6,8 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.launch.CommandOutput;
@@ -71,12 +73,18 @@ public final class RunningStack implements AutoCloseable {
                               && state.supervisor().pid() == up.pid())
                   .isPresent(),
           TIMEOUT);
-      assertThat(home.state().orElseThrow().message()).isEqualTo(advice);
+      assertThat(home.state().orElseThrow().message()).isEmpty();
+      installation = Installation.load(home.installationFile(), Map.of());
+      assertThat(
+              RecoveryState.read(installation.auditor())
+                  .problem()
+                  .map(Completeness::reason)
+                  .orElse(""))
+          .isEqualTo(advice);
     } catch (RuntimeException | AssertionError e) {
       close();
       throw e;
     }
-    installation = Installation.load(home.installationFile(), Map.of());
     flink = new FlinkClient(installation.flink());
   }
 

@@ -49,11 +49,13 @@ public final class StatusCommand extends JsonCommand {
         .filter(phase -> !phase.equals("ready"))
         .ifPresent(phase -> terminal.log("the stack is " + phase));
     Installation installation = loadInstallation();
+    List<String> localOutages = local.map(LocalInstallation::outages).orElse(List.of());
     StatusReport report;
     try (Progress progress = terminal.progress("checking")) {
       progress.setStep("all components");
       Status status = installation.status();
       local.flatMap(LocalInstallation::fullDisk).ifPresent(status::addWarning);
+      localOutages.forEach(status::addWarning);
       warnOfUnreadablePayloads(status, installation);
       report =
           new StatusReport(
@@ -64,7 +66,8 @@ public final class StatusCommand extends JsonCommand {
     }
     report.lines(all).forEach(terminal::printLine);
     terminal.result(report.json());
-    boolean healthy = report.status().isHealthy() && report.organisations().known();
+    boolean healthy =
+        report.status().isHealthy() && report.organisations().known() && localOutages.isEmpty();
     return healthy ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 

@@ -1,15 +1,20 @@
 package dev.hookline.cli.installation;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationReport;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
@@ -18,15 +23,18 @@ public final class Migrations {
   private Migrations() {}
 
   /**
-   * Applies what is missing: the schema first, so that no record waits for a table.
+   * Applies what is missing: the schema first, so that no record waits for a table. If the database
+   * is new although the job has read records, it is marked as {@linkplain RecoveryState lost}.
    *
    * @return what was done, one line each; empty if nothing changed
    * @throws HooklineException with the server and its error
    */
   public static List<String> apply(Installation installation) {
     List<String> done = new ArrayList<>();
+    boolean createdDatabase;
     try {
       MigrationReport report = new Migrator(installation.migration()).migrate();
+      createdDatabase = report.applied().stream().anyMatch(file -> file.startsWith("V001_"));
       Stream.concat(report.applied().stream(), report.appliedViews().stream())
           .forEach(file -> done.add("applied " + file + " to " + report.database()));
       for (String view : report.droppedViews()) {
@@ -40,9 +48,26 @@ public final class Migrations {
     } catch (MigrationException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
+    if (createdDatabase) {
+      markIfLost(installation).ifPresent(done::add);
+    }
     requireSamePrefix(installation);
     done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
     return done;
+  }
+
+  /** Returns the advice to recover, if the new database replaces one that had events. */
+  private static Optional<String> markIfLost(Installation installation) {
+    try (WebhookLog log = new WebhookLog(installation.kafka())) {
+      if (!log.jobHasReadRecords()) {
+        return Optional.empty();
+      }
+    }
+    // A container that only migrates may lack the writer's password.
+    MigrationSettings admin = installation.migration();
+    RecoveryState.DATABASE_LOST.store(
+        new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), admin.database()));
+    return RecoveryState.DATABASE_LOST.problem().map(Completeness::reason);
   }
 
   /** Refuses a new prefix while the previous topic exists: nobody would read its unread events. */

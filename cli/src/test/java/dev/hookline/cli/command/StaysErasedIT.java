@@ -3,6 +3,8 @@ package dev.hookline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditedLog;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import java.time.Instant;
@@ -32,9 +34,12 @@ class StaysErasedIT extends ImportingInstallation {
           assertThat(lines("SELECT hash FROM erasures")).as("for the worker").isNotEmpty();
           installation.backups().restore(backup, step -> {});
           assertThat(tablesWithTheName()).contains("normalized_events");
+          assertThat(Completeness.of(installation.status()).title())
+              .isEqualTo("Recovery not finished");
         },
         output::add);
 
+    assertThat(RecoveryState.read(installation.analyst())).isEqualTo(RecoveryState.RECOVERED);
     assertThat(String.join("\n", output))
         .containsSubsequence(
             "The data flows again", "rebuild: ", "Only the proof remains", "audit: ");

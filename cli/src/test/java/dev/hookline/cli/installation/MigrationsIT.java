@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.RecoveryState;
+import dev.hookline.clients.status.Status;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +78,38 @@ class MigrationsIT {
           .hasSize(2)
           .allMatch(line -> line.startsWith("created topic new."));
     }
+  }
+
+  @Test
+  void aDatabaseThatIsNewerThanTheJobNeedsARecoveryWhateverAnAuditSays() throws Exception {
+    Installation installation = withPrefix("lost.");
+    ClickHouseClient server =
+        new ClickHouseClient(
+            URI.create(clickHouse.httpUrl()), clickHouse.user(), clickHouse.password(), "system");
+    Migrations.apply(installation);
+    try (WebhookLog log = new WebhookLog(installation.kafka());
+        Admin admin = Admin.create(installation.kafka().clientSettings())) {
+      await().atMost(TIMEOUT).ignoreExceptions().until(log::now, Objects::nonNull);
+      TopicPartition partition = new TopicPartition(installation.kafka().topic(), 0);
+      admin
+          .alterConsumerGroupOffsets(
+              "lost." + WebhookLog.JOB_GROUP, Map.of(partition, new OffsetAndMetadata(1)))
+          .all()
+          .get();
+    }
+    Migrations.apply(installation);
+    assertThat(RecoveryState.read(installation.analyst())).isEqualTo(RecoveryState.RECOVERED);
+
+    server.execute(Sql.of("DROP DATABASE hookline SYNC"));
+
+    assertThat(Migrations.apply(installation)).anyMatch(line -> line.contains("recover --backup"));
+    Migrations.apply(installation); // as at the next start
+    installation
+        .requireWriter()
+        .execute(Sql.of("INSERT INTO audits (audited_at, ok) SELECT now(), true"));
+    Status status = installation.status();
+    assertThat(Completeness.of(status).title()).isEqualTo("ClickHouse has lost data");
+    assertThat(status.problems()).anyMatch(line -> line.contains("recover --backup"));
   }
 
   private Installation withPrefix(String prefix) {

@@ -164,7 +164,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
 
   private void checkId(String liveId) {
     if (!liveId.equals(topicId)) {
-      throw new TopicValidationException(
+      throw new RecordsLostException(
           ("topic %s was recreated: the job's state belongs to id %s, the broker has id %s. The"
                   + " job has stopped reading. If kafka.prefix has changed, set the previous"
                   + " prefix. Otherwise, run 'hookline recover' to read the new topic")
@@ -176,19 +176,19 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     OffsetRange range = live.partitions().get(partition);
     String topicPartition = topic + "/" + partition;
     if (range == null) {
-      throw new TopicValidationException(
+      throw new RecordsLostException(
           "partition %s no longer exists; its next offset was %d. The job has stopped reading"
               .formatted(topicPartition, next));
     }
     if (next < range.beginning()) {
-      throw new TopicValidationException(
+      throw new RecordsLostException(
           ("the next offset of %s is %d, but the log begins at %d: %d records were deleted"
                   + " unread. The job has stopped reading. Run 'hookline recover' to read the"
                   + " remaining records")
               .formatted(topicPartition, next, range.beginning(), range.beginning() - next));
     }
     if (next > range.end()) {
-      throw new TopicValidationException(
+      throw new RecordsLostException(
           ("the next offset of %s is %d, but the log ends at %d: records that the job has read"
                   + " were lost. The job has stopped reading. Run 'hookline recover', and keep"
                   + " the topic: it holds the events that were accepted since")

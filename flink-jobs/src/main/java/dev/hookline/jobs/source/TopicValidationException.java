@@ -5,7 +5,7 @@ package dev.hookline.jobs.source;
  * The job fails on every restart until the cause is fixed, because it could otherwise skip records
  * silently.
  */
-public final class TopicValidationException extends RuntimeException {
+public class TopicValidationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**

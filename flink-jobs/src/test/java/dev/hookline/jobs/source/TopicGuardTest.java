@@ -4,6 +4,7 @@ import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.jobs.source.TopicInspector.Absent;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
@@ -49,7 +50,7 @@ class TopicGuardTest {
   void failsOnARecreatedTopic() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("other", 0, 100)))
-        .isInstanceOf(TopicValidationException.class)
+        .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("webhook-events was recreated")
         .hasMessageContaining("belongs to id id")
         .hasMessageContaining("has id other");
@@ -59,7 +60,7 @@ class TopicGuardTest {
   void failsOnATopicRecreatedBeforeTheFirstRecord() throws Exception {
     OperatorSubtaskState state = stateAfterReading();
     assertThatThrownBy(() -> start(state, topic("other", 0, 0)))
-        .isInstanceOf(TopicValidationException.class)
+        .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("recreated");
   }
 
@@ -67,7 +68,7 @@ class TopicGuardTest {
   void failsWhenRetentionDeletedUnreadRecords() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("id", 9, 100)))
-        .isInstanceOf(TopicValidationException.class)
+        .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("next offset of webhook-events/1 is 6")
         .hasMessageContaining("begins at 9: 3 records were deleted unread");
   }
@@ -76,8 +77,9 @@ class TopicGuardTest {
   void failsOnATruncatedLog() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("id", 0, 5)))
-        .isInstanceOf(TopicValidationException.class)
-        .hasMessageContaining("the log ends at 5");
+        .isInstanceOf(RecordsLostException.class)
+        .hasMessageContaining("the log ends at 5")
+        .matches(failure -> FlinkClient.needsRecovery(failure.toString()));
   }
 
   @Test
@@ -89,7 +91,7 @@ class TopicGuardTest {
                     state,
                     new Present(
                         "id", Map.of(0, new OffsetRange(0, 9)), MAX_RECORD_AGE, Duration.ZERO)))
-        .isInstanceOf(TopicValidationException.class)
+        .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("partition webhook-events/1 no longer exists");
   }
 

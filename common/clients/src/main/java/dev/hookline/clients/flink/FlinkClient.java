@@ -147,6 +147,14 @@ public record FlinkClient(URI base, Duration timeout) {
         });
   }
 
+  /**
+   * Returns whether the reason of {@link #runningJob} is a failure that only {@code hookline
+   * recover} ends. Flink reports the exception's class only as text.
+   */
+  public static boolean needsRecovery(String reason) {
+    return reason.contains(".RecordsLostException: ");
+  }
+
   /** A job that was stopped still lists the failures from which it had recovered. */
   private String whyNotRunning(Job job) {
     return switch (job.state()) {

@@ -143,6 +143,12 @@ public final class WebhookLog implements AutoCloseable {
     return byPartition(request(() -> consumer.committed(partitions())), OffsetAndMetadata::offset);
   }
 
+  /** Returns whether the topic exists, and the job has committed one of its records. */
+  public boolean jobHasReadRecords() {
+    return !request(() -> consumer.partitionsFor(topic)).isEmpty()
+        && committed().values().stream().anyMatch(offset -> offset > 0);
+  }
+
   /** Sets the committed offsets of the stopped job to the first record of each partition. */
   public void rewindJob() {
     Map<TopicPartition, OffsetAndMetadata> firstOffsets = new HashMap<>();

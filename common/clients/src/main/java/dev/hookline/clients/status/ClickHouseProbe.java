@@ -60,6 +60,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     try {
       readFigures(status);
       warnOfFullDisk(status);
+      RecoveryState.read(clickHouse).problem().ifPresent(status::addFault);
       new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
       warnOfUnauthorizedSources(status);

@@ -9,6 +9,7 @@ import static dev.hookline.clients.status.Component.OUTBOX;
 import static dev.hookline.clients.status.Component.WORKER;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.progress.FactProgress;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -48,7 +49,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
   private static final Completeness UNKNOWN =
       warning("Status unknown", "A component did not respond in time. It may be slow or down.");
 
-  private static Completeness bad(String title, String reason) {
+  static Completeness bad(String title, String reason) {
     return new Completeness("bad", title, reason, null);
   }
 
@@ -96,10 +97,19 @@ public record Completeness(String level, String title, String reason, @Nullable 
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
-    if (status.components().getOrDefault(JOB, Health.UP).problem().contains("deleted unread")) {
+    if (!status.faults.isEmpty()) {
+      return status.faults.get(0);
+    }
+    Health job = status.components().getOrDefault(JOB, Health.UP);
+    if (job.problem().contains("deleted unread")) {
       return bad(
           EVENTS_LOST,
           "Kafka has deleted events that the job had not read. New events wait until you run 'hookline recover'.");
+    }
+    if (FlinkClient.needsRecovery(job.problem())) {
+      return bad(
+          "Kafka has lost data",
+          "The topic lacks records that the job has read. New events wait until you run 'hookline recover'.");
     }
     if (count(status, Figure.JOB_BLOCKED) > 0) {
       return bad(

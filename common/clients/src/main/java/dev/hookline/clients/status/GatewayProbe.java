@@ -73,9 +73,11 @@ record GatewayProbe(Optional<URI> gateway, URI admin, Optional<String> expectedT
     // The gateway of an older release has no prefix, and does not name its topic.
     String topic = settings.path("topic").asText(Topics.WEBHOOK_EVENTS);
     if (expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
-      status.warnings.add(
-          "the gateway writes to the topic %s instead of %s, so its events may not be counted; set the same kafka.prefix for gateway, job, worker and commands"
-              .formatted(topic, expectedTopic.get()));
+      status.addFault(
+          Completeness.bad(
+              "The gateway writes to another topic",
+              "The gateway writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
+                  .formatted(topic, expectedTopic.get())));
     }
     if (settings.hasNonNull("rejected")) {
       status.warnings.add(

@@ -21,6 +21,7 @@ public final class Status {
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
   final List<String> warnings = new ArrayList<>();
+  final List<Completeness> faults = new ArrayList<>();
   final List<String> refusalWarnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
   final List<String> viewWarnings = new ArrayList<>();
@@ -46,6 +47,12 @@ public final class Status {
 
   void set(Figure figure, Duration duration) {
     figures.put(figure, Math.max(0, duration.toMillis()) / 1000.0);
+  }
+
+  /** Adds a reason why events are missing although every component may be up. */
+  void addFault(Completeness fault) {
+    faults.add(fault);
+    warnings.add(fault.reason());
   }
 
   /** Adds a problem that no component can report. */
@@ -121,9 +128,19 @@ public final class Status {
     return viewWarnings;
   }
 
-  /** Returns the outages, and one line for whatever else needs an operator. */
+  /**
+   * Returns the outages, and one line for whatever else needs an operator. If the data is missing
+   * or wrong, one of the lines says why.
+   */
   public List<String> problems() {
-    return Stream.of(outages(), warnings, viewWarnings).flatMap(List::stream).toList();
+    List<String> problems = new ArrayList<>();
+    Stream.of(outages(), warnings, viewWarnings).forEach(problems::addAll);
+    Completeness data = Completeness.of(this);
+    if (data.level().equals("bad")
+        && problems.stream().noneMatch(line -> line.contains(data.reason()))) {
+      problems.add(data.title() + ". " + data.reason());
+    }
+    return problems;
   }
 
   /**

@@ -60,11 +60,13 @@ public record WorkerProbe(URI worker) {
         status.set(Figure.OUTBOX_EVENTS, pending + failed);
         status.components().putIfAbsent(Component.OUTBOX, Health.UP);
         if (failed > 0) {
-          status.warnings.add(
-              "the outbox keeps "
-                  + Numbers.count(failed, "accepted event")
-                  + " too large for Kafka; raise kafka.maxRecordSize, then run 'hookline migrate'"
-                  + " and 'hookline outbox retry --to webhook-events --state failed'");
+          status.addFault(
+              Completeness.bad(
+                  "Events are stuck in the outbox",
+                  "The outbox keeps "
+                      + Numbers.count(failed, "accepted event")
+                      + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
+                      + " and 'hookline outbox retry --to webhook-events --state failed'."));
         }
       }
       if (pending + failed > 0) {

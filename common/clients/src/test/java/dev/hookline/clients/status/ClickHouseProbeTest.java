@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Test;
 class ClickHouseProbeTest {
   @Test
   void aNearlyFullDiskIsAProblemButNoOutage() {
-    assertThat(statusWithFreeBytes(10.1e9).problems()).isEmpty();
+    assertThat(statusWithFreeBytes(10.1e9).warnings).isEmpty();
 
     Status nearlyFull = statusWithFreeBytes(9.9e9);
-    assertThat(nearlyFull.problems()).singleElement().asString().contains("9.9 of 100.0 GB free");
+    assertThat(nearlyFull.warnings).singleElement().asString().contains("9.9 of 100.0 GB free");
     assertThat(nearlyFull.outages()).isEmpty();
   }
 

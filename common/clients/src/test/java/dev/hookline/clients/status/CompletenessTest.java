@@ -117,6 +117,24 @@ class CompletenessTest {
   }
 
   @Test
+  void aJobThatHasLostItsRecordsDoesNotComeBackByItself() {
+    String cause = "dev.hookline.jobs.source.RecordsLostException: the topic was recreated";
+    status.set(Component.JOB, Health.notReady("the job is RESTARTING: " + cause));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Kafka has lost data");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUDIT_OK, 0, 'hookline audit'", "AUDIT_LOST, 37, 'hookline recover'"})
+  void wrongDataIsAProblemWithAWayOut(Figure figure, double value, String command) {
+    assertThat(status.problems()).isEmpty();
+
+    status.figures().put(figure, value);
+
+    assertThat(status.problems()).singleElement().asString().contains(command);
+  }
+
+  @Test
   void saysWhenUnreadEventsExpireAndWhyTheyWait() {
     status.set(Component.CLICKHOUSE, Health.down("killed"));
     status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
@@ -185,7 +203,8 @@ class CompletenessTest {
     try (StubServer worker = new StubServer().stub("/tasks", "[]").stub("/alerts", alerts)) {
       new WorkerProbe(worker.base()).readInto(status);
     }
-    assertThat(Completeness.of(status).title()).isEqualTo("Data is behind");
+    assertThat(Completeness.of(status).title()).isEqualTo("Events are stuck in the outbox");
+    assertThat(status.isHealthy()).isFalse();
     assertThat(status.warnings).anyMatch(text -> text.contains("1 accepted event too large"));
   }
 }

@@ -26,6 +26,7 @@ class GatewayProbeTest {
           .readInto(status);
       assertThat(status.warnings.toString())
           .contains("a.webhook-events instead of b.webhook-events");
+      assertThat(status.faults).hasSize(1);
     }
   }
 }

@@ -11,7 +11,4 @@ public interface JobControl {
 
   /** Discards the checkpoints of the stopped job, and starts it. It need not run yet on return. */
   void startWithoutState() throws InterruptedException;
-
-  /** Is called after the last step of a recovery. */
-  default void recoveryFinished() {}
 }

@@ -14,6 +14,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
@@ -82,6 +83,7 @@ public record Recovery(
       throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
+    RecoveryState.UNFINISHED.store(writer);
     // The worker's retention must know all erasures before old payloads come back.
     erasures.synchronize();
     restore.run();
@@ -129,7 +131,7 @@ public record Recovery(
     AuditReport audit = audit();
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
-    job.recoveryFinished();
+    RecoveryState.RECOVERED.store(writer);
     return new RecoveryResult(duplicates, truncations, missing, rebuild, unfilledTables, audit);
   }
 

@@ -8,13 +8,14 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
 import dev.hookline.standalone.supervisor.Home;
-import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
@@ -204,13 +205,21 @@ public final class UpCommand implements Callable<Integer> {
     return problem.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** Returns the problem that the supervisor found at its start; empty if it is solved by now. */
-  private String remainingProblem(StackState state, Installation installation) {
+  /** Returns why the data needs a recovery, or why the job still does not run; may be empty. */
+  private static String remainingProblem(StackState state, Installation installation) {
+    // This comes first, because a recovery also restarts a failing job.
+    Optional<Completeness> lostData =
+        state.has("clickhouse")
+            ? RecoveryState.read(installation.auditor()).problem()
+            : Optional.empty();
+    if (lostData.isPresent()) {
+      return lostData.get().reason();
+    }
     if (state.message().startsWith(StackState.JOB_FAILURE)) {
       FlinkResult<?> job = installation.connections().flink().runningJob();
       return job.value().isPresent() ? "" : StackState.JOB_FAILURE + job.reason();
     }
-    return new LocalJob(new Home(context.home())).isRecovered() ? "" : state.message();
+    return "";
   }
 
   private boolean isOnDataDisk(String location) {

@@ -56,16 +56,6 @@ public record LocalJob(Home home) implements JobControl {
     release();
   }
 
-  @Override
-  public void recoveryFinished() {
-    PrivateFile.write(recoveredMarker(), "'hookline recover' has finished\n");
-  }
-
-  /** Whether a recovery has finished since the supervisor started. */
-  public boolean isRecovered() {
-    return Files.exists(recoveredMarker());
-  }
-
   /** Whether a job was ever started here, and its state was not removed. */
   boolean hasState() {
     return Files.exists(checkpoints());
@@ -76,13 +66,9 @@ public record LocalJob(Home home) implements JobControl {
     return isFlink(process) && Files.exists(marker());
   }
 
-  /**
-   * Lets the supervisor start the job, and returns whether a recovery had stopped it. Forgets any
-   * finished recovery.
-   */
+  /** Lets the supervisor start the job, and returns whether a recovery had stopped it. */
   boolean release() {
     try {
-      Files.deleteIfExists(recoveredMarker());
       return Files.deleteIfExists(marker());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot remove " + marker(), e);
@@ -102,10 +88,6 @@ public record LocalJob(Home home) implements JobControl {
 
   private Path marker() {
     return home.directory().resolve("job-stopped");
-  }
-
-  private Path recoveredMarker() {
-    return home.directory().resolve("recovered");
   }
 
   private Path checkpoints() {

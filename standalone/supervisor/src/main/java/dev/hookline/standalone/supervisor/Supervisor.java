@@ -11,6 +11,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
@@ -145,6 +146,12 @@ public final class Supervisor implements AutoCloseable {
     boolean interrupted = localJob.release();
     boolean hadState = localJob.hasState();
     stack.start(installation);
+    // The migration cannot tell if Kafka has lost the job's offsets too.
+    if (hadState && stack.createdDatabase()) {
+      RecoveryState.DATABASE_LOST.store(installation.requireWriter());
+    } else if (interrupted) {
+      RecoveryState.UNFINISHED.store(installation.requireWriter());
+    }
     synchronized (this) {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
@@ -158,13 +165,7 @@ public final class Supervisor implements AutoCloseable {
     }
     processesChanged();
     jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::jobProblem);
-    boolean databaseLost = hadState && stack.createdDatabase();
-    String advice = advice(databaseLost, interrupted);
-    // A recovery also restarts a failing job.
-    String message =
-        advice.isEmpty()
-            ? jobFailure.map(text -> StackState.JOB_FAILURE + text).orElse("")
-            : advice;
+    String message = jobFailure.map(text -> StackState.JOB_FAILURE + text).orElse("");
     update(current -> current.with(Phase.READY, message));
   }
 
@@ -174,7 +175,7 @@ public final class Supervisor implements AutoCloseable {
    */
   private FlinkResult<Optional<String>> pollJob() {
     Optional<String> reason = jobProblem();
-    if (reason.isEmpty() || reason.get().contains("'hookline recover'")) {
+    if (reason.isEmpty() || FlinkClient.needsRecovery(reason.get())) {
       return FlinkResult.of(reason);
     }
     step("Waiting for the job: " + reason.get());
@@ -184,14 +185,6 @@ public final class Supervisor implements AutoCloseable {
   private Optional<String> jobProblem() {
     FlinkResult<FlinkClient.Job> job = flinkRest.runningJob();
     return job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
-  }
-
-  private static String advice(boolean databaseLost, boolean recoveryInterrupted) {
-    if (databaseLost) {
-      return "ClickHouse was empty, but the job has run before: earlier events are missing. Run"
-          + " 'hookline recover --backup latest', or without --backup if there is none";
-    }
-    return recoveryInterrupted ? "a recovery was interrupted: run 'hookline recover' again" : "";
   }
 
   /** The stack as the commands see it. */

@@ -12,8 +12,6 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.standalone.supervisor.Home;
-import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
@@ -102,21 +100,6 @@ class UpCommandTest {
   @Test
   void aStackOfAnotherReleaseIsNotTakenForAnUpgrade() {
     assertThat(CommandRun.of(home, "up").err()).contains("still runs from /opt/former", "down");
-  }
-
-  @Test
-  void theAdviceToRecoverEndsWhenARecoveryHasFinished() throws Exception {
-    writeState("ClickHouse was empty");
-    LocalJob job = new LocalJob(new Home(home));
-    job.recoveryFinished(); // an earlier recovery
-    job.startWithoutState();
-    assertThat(CommandRun.of(home, "up").exitCode()).isEqualTo(1);
-
-    job.recoveryFinished();
-
-    CommandRun run = CommandRun.of(home, "up");
-    assertThat(run.exitCode()).isZero();
-    assertThat(run.err()).doesNotContain("was empty");
   }
 
   @Test
