@@ -2,7 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.findings.FindingStore;
+import dev.hookline.findings.FindingScheduler;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
- *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingStore}).
+ *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingScheduler}).
  *   <li>{@code typed-tables} copies values from new payloads ({@link TypedTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
@@ -47,9 +47,6 @@ public final class Worker implements AutoCloseable {
 
   /** Without work, this task sends no query. */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
-
-  /** How often the task looks for findings that are an hour old. */
-  private static final Duration FINDINGS_INTERVAL = Duration.ofSeconds(30);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -82,7 +79,9 @@ public final class Worker implements AutoCloseable {
           FactsTask.POLL_INTERVAL);
       start("large-facts", () -> new LargeFactsTask(facts.get()), LARGE_FACTS_INTERVAL);
       start(
-          "findings", () -> new FindingStore(config.requireWriter())::updateDue, FINDINGS_INTERVAL);
+          "findings",
+          () -> new FindingScheduler(config.requireWriter())::updateDue,
+          FindingScheduler.POLL_INTERVAL);
       start(
           "typed-tables",
           () -> new TypedTablesTask(config.requireWriter()),

@@ -65,7 +65,7 @@ final class FactsWait {
     reading.failures().forEach(failure -> terminal.log("warning: " + failure.line()));
   }
 
-  /** The worker would do so only within an hour. */
+  /** The worker does so later, and after a new catalog or an erasure only within an hour. */
   private static void updateFindings(Installation installation, FactProgress.Reading reading) {
     for (String org : reading.organisations().keySet()) {
       installation

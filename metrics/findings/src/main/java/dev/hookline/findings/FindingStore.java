@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.FactProgress;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -23,37 +21,8 @@ import java.util.List;
  */
 public record FindingStore(ClickHouseClient clickhouse) {
 
-  /** The worker computes an organisation's findings again after this time. */
-  public static final Duration MAX_AGE = Duration.ofHours(1);
-
   private static final Sql TIMEZONE =
       Sql.of("SELECT timezone FROM internal_timezones WHERE org = {org:String}");
-
-  private static final Sql CURRENT =
-      Sql.of("SELECT DISTINCT org FROM findings WHERE computed_at > {since:DateTime64(3, 'UTC')}");
-
-  /**
-   * Updates each organisation whose findings are older than {@link #MAX_AGE}. An organisation whose
-   * facts are behind must wait, because half of a history can look like a shift. If one
-   * organisation fails, the others are still updated.
-   */
-  public void updateDue() {
-    FactProgress.Reading facts = new FactProgress(clickhouse).read();
-    List<String> due = new ArrayList<>(facts.organisations().keySet());
-    due.removeAll(facts.behind());
-    due.removeAll(clickhouse.strings(CURRENT.bind("since", facts.now().minus(MAX_AGE))));
-    RuntimeException failure = null;
-    for (String org : due) {
-      try {
-        update(org, facts.now());
-      } catch (RuntimeException e) {
-        failure = e;
-      }
-    }
-    if (failure != null) {
-      throw failure;
-    }
-  }
 
   /**
    * Replaces the findings of one organisation.
@@ -61,12 +30,19 @@ public record FindingStore(ClickHouseClient clickhouse) {
    * @param now the end of the weeks that are tested, on ClickHouse's clock
    */
   public void update(String org, Instant now) {
+    update(org, now, /* pastEvents= */ 0);
+  }
+
+  /** Also stores how many past events the facts include, as {@link FindingScheduler} counts. */
+  void update(String org, Instant now, long pastEvents) {
     String zone = clickhouse.strings(TIMEZONE.bind("org", org)).stream().findAny().orElse("UTC");
     Weeks weeks = new Weeks(org, now, ZoneId.of(zone));
     FindingReader reader = new FindingReader(clickhouse, weeks);
     ShiftFindings shifts = new ShiftFindings(reader.histories(), weeks);
     ObjectNode row = JsonNodeFactory.instance.objectNode();
-    row.put("org", org).put("computed_at", Literals.TIME.format(now));
+    row.put("org", org)
+        .put("computed_at", Literals.TIME.format(now))
+        .put("past_events", pastEvents);
     List<Finding> findings = new ArrayList<>();
     List.of(shifts.findings, reader.stalls(), reader.jobs()).forEach(findings::addAll);
     putFindings(row, FindingGroup.of(findings));

@@ -215,26 +215,6 @@ class FindingsIT {
                 + " | It ran 200 times in the workflow \"CI\", and these failures took 5 h 10 min.");
   }
 
-  @Test
-  void findingsAreDueOnceAnHourAndOnlyWhileTheFactsAreCurrent() {
-    run("INSERT INTO fact_progress SELECT {org:String}, now() + INTERVAL 1 DAY", "due");
-    run("INSERT INTO fact_progress SELECT {org:String}, now() + INTERVAL 1 DAY", "recent");
-    run("INSERT INTO findings (org, computed_at) SELECT {org:String}, now() - 3700", "due");
-    run("INSERT INTO findings (org, computed_at) SELECT {org:String}, now() - 1800", "recent");
-    run(
-        "ALTER TABLE fact_progress DELETE WHERE org = {org:String} SETTINGS mutations_sync = 1",
-        "");
-    run("INSERT INTO fact_progress SELECT {org:String}, now() - 600", "behind");
-
-    new FindingStore(client).updateDue();
-
-    assertThat(
-            client.strings(
-                Sql.of(
-                    "SELECT org FROM findings WHERE org IN ('due', 'recent', 'behind') AND computed_at > now() - 600")))
-        .containsExactly("due");
-  }
-
   private static void run(String sql, String org) {
     client.execute(Sql.of(sql).bind("org", org));
   }

@@ -161,7 +161,7 @@ public final class AlertsDemo implements AutoCloseable {
     Sql failedStatus = Sql.of(FAILED_STATUS).bind("repo", repository.id());
     Polling.await("the row of the deployment", TIMEOUT)
         .until(() -> !analyst.text(failedStatus, "TSV").isEmpty());
-    Demo.awaitFacts(installation, ORG);
+    Demo.awaitFacts(installation);
   }
 
   private void awaitSent(Installation installation, Terminal terminal) {

@@ -13,9 +13,10 @@ import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.FactProgress;
-import dev.hookline.findings.FindingStore;
+import dev.hookline.findings.FindingScheduler;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.reports.panel.Cell;
@@ -98,9 +99,7 @@ public final class Demo {
     DemoReport report = sendAndCheck(installation, null);
     DemoText.proof(terminal, report);
     if (report.exitCode() == 0 && installation.worker().isPresent()) {
-      // For an hour, the worker would keep the findings of the first few events.
-      terminal.log("waiting for the worker to compute the metrics");
-      awaitFacts(installation, ORG);
+      awaitWorker(installation);
     }
     terminal.result(report.json());
     return report.exitCode();
@@ -118,8 +117,7 @@ public final class Demo {
           new CheckpointKill(
               stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
       DemoReport report = sendAndCheck(installation, kill);
-      terminal.log("waiting for the worker to compute the metrics");
-      awaitFacts(installation, ORG);
+      awaitWorker(installation);
       DemoText.proof(terminal, report);
       DemoText.findings(terminal, installation, ORG, "");
       DemoText.nextSteps(terminal, COMMANDS_TO_TRY, installation.console(), exit);
@@ -131,11 +129,23 @@ public final class Demo {
     }
   }
 
-  /**
-   * Waits until the facts include all objects that are stored now, and updates the findings of an
-   * organisation.
-   */
-  static void awaitFacts(Installation installation, String org) {
+  /** Waits until the worker has computed the facts and the findings of what was sent. */
+  private void awaitWorker(Installation installation) throws InterruptedException {
+    terminal.log("waiting for the worker to compute the metrics");
+    awaitFacts(installation);
+    ClickHouseClient analyst = installation.analyst();
+    FactProgress facts = new FactProgress(analyst);
+    if (!Sleeper.SYSTEM.pollUntil(
+        Sleeper.SYSTEM.nanoTime() + CATCH_UP_TIMEOUT.toNanos(),
+        Duration.ofSeconds(1),
+        () -> !FindingScheduler.due(analyst, facts.read().now()).containsKey(ORG))) {
+      throw HooklineException.error(
+          "the worker has not computed the findings: see 'hookline status'");
+    }
+  }
+
+  /** Waits until the facts include all objects that are stored now. Returns ClickHouse's time. */
+  static Instant awaitFacts(Installation installation) {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();
     FactProgress.Reading reading =
@@ -143,7 +153,7 @@ public final class Demo {
     if (!reading.includes(now)) {
       throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
     }
-    installation.writer().ifPresent(writer -> new FindingStore(writer).update(org, reading.now()));
+    return reading.now();
   }
 
   /** Starts the local stack, and fails if its job does not run. */

@@ -11,6 +11,7 @@ import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.RepositoryIdentity;
 import dev.hookline.reports.panel.KnownNames;
@@ -67,7 +68,9 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     ImportCommand.awaitJob(installation, terminal);
     try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the worker to link the commits to the tags");
-      Demo.awaitFacts(installation, ORG);
+      Instant now = Demo.awaitFacts(installation);
+      // As 'hookline import git' does, so that the findings can be printed at once.
+      installation.writer().ifPresent(writer -> new FindingStore(writer).update(ORG, now));
     }
     terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     RepositoryIdentity repository = countedAs(installation);

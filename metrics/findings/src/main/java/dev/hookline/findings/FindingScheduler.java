@@ -1,0 +1,124 @@
+package dev.hookline.findings;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.clients.status.RecoveryState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Computes an organisation's findings once an hour, and whenever its history has changed, as after
+ * an import or a recovery. Events of the last hour are not history, so live traffic causes no
+ * further computation.
+ *
+ * <p>Half of a history can look like a shift. So a computation waits until the history has stopped
+ * changing, and until the facts include it. Not thread-safe.
+ */
+public final class FindingScheduler {
+
+  /** How often to call {@link #updateDue}. A history must stay the same for this long. */
+  public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+  /** A history that keeps changing holds up a computation for this long. */
+  private static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+  /** Each computation takes a token, which bounds the cost of a trickle of late events. */
+  private static final Duration TIME_PER_TOKEN = Duration.ofMinutes(2);
+
+  private static final int MAX_TOKENS = 5;
+
+  /** One event of a clone holds commits of any age, so each counts as history. */
+  private static final Sql DUE =
+      Sql.of(
+          """
+          SELECT org, history.events AS past_events
+          FROM (SELECT DISTINCT org FROM fact_progress WHERE org <> '') AS organisations
+          LEFT JOIN (
+              SELECT org, sum(events) AS events FROM events_by_hour
+              WHERE NOT startsWith(source, 'custom-')
+                  AND (source = 'git' OR hour < toStartOfHour({now:DateTime64(3, 'UTC')}) - INTERVAL 1 HOUR)
+              GROUP BY org) AS history USING (org)
+          WHERE (org, history.events) NOT IN (
+              SELECT org, findings.past_events FROM findings FINAL
+              WHERE computed_at > {now:DateTime64(3, 'UTC')} - INTERVAL 1 HOUR
+                  AND computed_at > (SELECT max(changed_at) FROM recovery_state))""");
+
+  private record Due(String org, long pastEvents) {}
+
+  /**
+   * A computation that waits.
+   *
+   * @param countedAt the facts include the past events once they include this time
+   */
+  private record Pending(Instant dueSince, long pastEvents, Instant countedAt) {}
+
+  private final ClickHouseClient writer;
+  private final Map<String, Pending> pending = new HashMap<>();
+  private final Map<String, Instant> tokensFullAt = new HashMap<>();
+
+  /** Creates a scheduler. It needs no state from an earlier one. */
+  public FindingScheduler(ClickHouseClient writer) {
+    this.writer = writer;
+  }
+
+  /**
+   * Returns the organisations whose findings the worker has yet to compute, each with its number of
+   * past events. The analyst's client is enough.
+   *
+   * @param now on ClickHouse's clock
+   */
+  public static Map<String, Long> due(ClickHouseClient clickHouse, Instant now) {
+    Map<String, Long> due = new TreeMap<>();
+    clickHouse.forEach(DUE.bind("now", now), Due.class, row -> due.put(row.org, row.pastEvents));
+    return due;
+  }
+
+  /** Updates the findings that are due. If one organisation fails, the others are still updated. */
+  public void updateDue() {
+    updateDue(new FactProgress(writer).read());
+  }
+
+  /** Like {@link #updateDue()}, with the time and the progress of a reading. */
+  public void updateDue(FactProgress.Reading facts) {
+    Instant now = facts.now();
+    Map<String, Long> due =
+        RecoveryState.read(writer) == RecoveryState.RECOVERED ? due(writer, now) : Map.of();
+    pending.keySet().retainAll(due.keySet());
+    RuntimeException failure = null;
+    for (Map.Entry<String, Long> entry : due.entrySet()) {
+      String org = entry.getKey();
+      Pending next = track(org, entry.getValue(), now);
+      Instant fullAt = Collections.max(List.of(now, tokensFullAt.getOrDefault(org, now)));
+      boolean hasToken = !fullAt.isAfter(now.plus(TIME_PER_TOKEN.multipliedBy(MAX_TOKENS - 1)));
+      if (hasToken && facts.of(org).includes(next.countedAt())) {
+        try {
+          new FindingStore(writer).update(org, now, next.pastEvents());
+          pending.remove(org);
+          tokensFullAt.put(org, fullAt.plus(TIME_PER_TOKEN));
+        } catch (RuntimeException e) {
+          failure = e;
+        }
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Starts the wait again if the history has changed, unless it has taken too long already. */
+  private Pending track(String org, long pastEvents, Instant now) {
+    return pending.merge(
+        org,
+        new Pending(now, pastEvents, now),
+        (old, current) ->
+            old.pastEvents() == pastEvents || now.isAfter(old.dueSince().plus(MAX_DELAY))
+                ? old
+                : new Pending(old.dueSince(), pastEvents, now));
+  }
+}

@@ -1,0 +1,146 @@
+package dev.hookline.reports.panel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.clients.status.RecoveryState;
+import dev.hookline.findings.FindingScheduler;
+import dev.hookline.findings.FindingStore;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** When the worker computes the findings. Each poll advances the test's clock by one interval. */
+class FindingSchedulerIT {
+
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Duration MONTH = Duration.ofDays(30);
+
+  private static ClickHouseClient client;
+
+  private final FindingScheduler scheduler = new FindingScheduler(client);
+
+  /** It is later than the server's clock, by which a recovery is dated. */
+  private Instant now = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
+
+  private Duration factsLag = Duration.ZERO;
+
+  @BeforeAll
+  static void migrate() {
+    client = MigratedDatabase.empty(SERVERS.clickHouse()).writer();
+  }
+
+  @BeforeEach
+  void theFindingsAreComputed() {
+    for (String table : List.of("findings", "events_by_hour", "recovery_state")) {
+      client.execute(Sql.of("TRUNCATE TABLE " + table));
+    }
+    client.execute(Sql.of("INSERT INTO fact_progress (org, current_at) SELECT 'acme', now()"));
+    addEvent("github", MONTH);
+    assertThat(computationsIn(3)).isOne();
+  }
+
+  @Test
+  void liveEventsWaitForTheHour() {
+    addEvent("github", Duration.ofMinutes(5));
+    addEvent("custom-shop", MONTH);
+    assertThat(computationsIn(3)).isZero();
+
+    now = now.plus(Duration.ofHours(1));
+
+    assertThat(computationsIn(4)).isOne();
+  }
+
+  @Test
+  void anImportIsComputedOnceItHasEndedAndTheFactsIncludeIt() {
+    for (int page = 0; page < 3; page++) {
+      addEvent("github", MONTH);
+      assertThat(computationsIn(1)).isZero();
+    }
+    factsLag = Duration.ofMinutes(1);
+    assertThat(computationsIn(2)).isZero();
+    factsLag = Duration.ZERO;
+    assertThat(computationsIn(3)).isOne();
+
+    addEvent("git", Duration.ZERO);
+    assertThat(computationsIn(3)).isOne();
+  }
+
+  @Test
+  void anImportThatDoesNotEndOnlyDelaysTheFindings() {
+    addEvent("github", MONTH);
+    assertThat(computationsIn(1)).isZero();
+    now = now.plus(Duration.ofMinutes(10));
+    addEvent("github", MONTH);
+
+    assertThat(computationsIn(1)).isOne();
+    assertThat(computationsIn(3)).as("for the last event").isOne();
+  }
+
+  @Test
+  void aCommandMayHaveSeenOnlyAPartOfTheHistory() {
+    new FindingStore(client).update("acme", now);
+
+    assertThat(computationsIn(3)).isOne();
+  }
+
+  @Test
+  void aRecoveryIsAwaitedAndThenComputedEvenWithTheSameEvents() {
+    client.execute(
+        Sql.of("INSERT INTO recovery_state SELECT 'UNFINISHED', {now:DateTime64(3, 'UTC')}")
+            .bind("now", now));
+    assertThat(computationsIn(3)).isZero();
+
+    RecoveryState.RECOVERED.store(client);
+
+    assertThat(computationsIn(4)).isOne();
+  }
+
+  @Test
+  void aTrickleOfLateEventsHasABoundedCostAndEndsComputed() {
+    int computations = 0;
+    for (int event = 0; event < 10; event++) {
+      addEvent("github", MONTH);
+      computations += computationsIn(2);
+    }
+    assertThat(computations).isEqualTo(5);
+
+    now = now.plus(Duration.ofMinutes(2));
+    computationsIn(1);
+
+    assertThat(FindingScheduler.due(client, now)).isEmpty();
+  }
+
+  private void addEvent(String source, Duration age) {
+    String insert =
+        """
+        INSERT INTO events_by_hour (org, source, hour, ingest_block, events)
+        SELECT 'acme', {source:String}, toStartOfHour({at:DateTime64(3, 'UTC')}), generateUUIDv4(), 1""";
+    client.execute(Sql.of(insert).bind("source", source).bind("at", now.minus(age)));
+  }
+
+  private int computationsIn(int polls) {
+    Sql computed =
+        Sql.of("SELECT org FROM findings WHERE computed_at = {now:DateTime64(3, 'UTC')}");
+    int computations = 0;
+    for (int poll = 0; poll < polls; poll++) {
+      now = now.plus(FindingScheduler.POLL_INTERVAL);
+      scheduler.updateDue(new FactProgress.Reading(now, now.minus(factsLag), Map.of(), List.of()));
+      computations += client.strings(computed.bind("now", now)).size();
+    }
+    return computations;
+  }
+}
