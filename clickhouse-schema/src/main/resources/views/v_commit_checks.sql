@@ -1,5 +1,6 @@
 -- The checks of each commit: the runs that a push, a pull request or a merge queue started for it.
 -- A run has the result of its last attempt. It has the times of its longest, because a re-run may repeat only one job.
+-- Of the runs with the same workflow and event, the one that was started last decides, unless it was skipped.
 CREATE VIEW ${database}.v_commit_checks
 (
     org            LowCardinality(String) COMMENT 'organisation',
@@ -9,38 +10,54 @@ CREATE VIEW ${database}.v_commit_checks
     head_sha       String COMMENT 'commit',
     runs           UInt64 COMMENT 'number of its runs',
     reruns         UInt64 COMMENT 'number of its runs with more than one attempt',
-    conclusion     String COMMENT 'the first of these that a run has: failure, cancelled, unfinished, success, skipped',
+    conclusion     String COMMENT 'the first of these that a deciding run has: failure, cancelled, unfinished, success, skipped',
     succeeded      Nullable(Bool) COMMENT 'true for success, false for failure; otherwise NULL',
     checked_at     DateTime64(3, 'UTC') COMMENT 'when its first run was requested',
-    run_seconds    Nullable(Int64) COMMENT 'time of the longest run; NULL while a run has not ended',
-    queued_seconds Nullable(Int64) COMMENT 'the longest queue time of a run; NULL if none is known',
-    run_id         UInt64 COMMENT 'the longest run with that conclusion, as in v_workflow_runs'
+    run_seconds    Nullable(Int64) COMMENT 'time of the longest deciding run; NULL while one has not ended',
+    queued_seconds Nullable(Int64) COMMENT 'the longest queue time of a deciding run; NULL if none is known',
+    run_id         UInt64 COMMENT 'the longest deciding run with that conclusion, as in v_workflow_runs'
 ) AS
 SELECT
     org, source, repo_id, repo_name, head_sha,
-    count() AS runs,
-    countIf(last.attempts > 1) AS reruns,
+    sum(last.all_runs) AS runs,
+    sum(last.all_reruns) AS reruns,
     ['failure', 'cancelled', 'unfinished', 'success', 'skipped'][min(last.outcome)] AS conclusion,
     multiIf(conclusion = 'success', true, conclusion = 'failure', false, NULL) AS succeeded,
     min(last.at) AS checked_at,
-    if(count(last.seconds) = runs, max(last.seconds), NULL) AS run_seconds,
+    if(count(last.seconds) = count(), max(last.seconds), NULL) AS run_seconds,
     max(last.queued) AS queued_seconds,
     argMin(last.run_id, (last.outcome, -ifNull(last.seconds, 0), last.run_id)) AS run_id
 FROM
 (
     SELECT
-        org, source, repo_id, repo_name, head_sha, run_id,
-        max(attempt) AS attempts,
-        -- A run that waits for an approval is unfinished. But a pipeline of GitLab at a manual job has passed its tests.
-        argMax(transform(if(source = 'gitlab' AND conclusion = 'action_required', 'success', ifNull(toString(conclusion), '')),
-            ['failure', 'timed_out', 'startup_failure', 'cancelled', 'stale', 'success', 'neutral', 'skipped'],
-            [1, 1, 1, 2, 2, 4, 4, 5], 3), attempt) AS outcome,
-        min(started_at) AS at,
-        if(argMax(run_seconds IS NULL, attempt), NULL, max(run_seconds)) AS seconds,
-        max(queued_seconds) AS queued
-    FROM ${database}.fact_workflow_runs FINAL
-    -- Gitea calls a push to a pull request pull_request_sync. GitLab calls the checks of another CI server external.
-    WHERE event IN ('push', 'pull_request', 'pull_request_target', 'pull_request_sync', 'merge_group', 'external') AND head_sha <> ''
-    GROUP BY org, source, repo_id, repo_name, head_sha, run_id
+        org, source, repo_id, repo_name, head_sha,
+        count() AS all_runs,
+        countIf(run.attempts > 1) AS all_reruns,
+        min(run.first_at) AS at,
+        (argMax((run.id, run.result, run.longest, run.longest_wait), (run.result <> 5, run.last_at, run.id)) AS deciding).1 AS run_id,
+        deciding.2 AS outcome,
+        deciding.3 AS seconds,
+        deciding.4 AS queued
+    FROM
+    (
+        SELECT
+            org, source, repo_id, repo_name, head_sha, run_id AS id,
+            argMax((if(workflow_id = 0, toString(workflow), toString(workflow_id)),
+                if(event = 'pull_request_sync', 'pull_request', toString(event))), attempt) AS workflow_and_event,
+            max(attempt) AS attempts,
+            -- A run that waits for an approval is unfinished. But a pipeline of GitLab at a manual job has passed its tests.
+            argMax(transform(if(source = 'gitlab' AND conclusion = 'action_required', 'success', ifNull(toString(conclusion), '')),
+                ['failure', 'timed_out', 'startup_failure', 'cancelled', 'stale', 'success', 'neutral', 'skipped'],
+                [1, 1, 1, 2, 2, 4, 4, 5], 3), attempt) AS result,
+            min(started_at) AS first_at,
+            max(started_at) AS last_at,
+            if(argMax(run_seconds IS NULL, attempt), NULL, max(run_seconds)) AS longest,
+            max(queued_seconds) AS longest_wait
+        FROM ${database}.fact_workflow_runs FINAL
+        -- Gitea calls a push to a pull request pull_request_sync. GitLab calls the checks of another CI server external.
+        WHERE event IN ('push', 'pull_request', 'pull_request_target', 'pull_request_sync', 'merge_group', 'external') AND head_sha <> ''
+        GROUP BY org, source, repo_id, repo_name, head_sha, run_id
+    ) AS run
+    GROUP BY org, source, repo_id, repo_name, head_sha, run.workflow_and_event
 ) AS last
 GROUP BY org, source, repo_id, repo_name, head_sha;

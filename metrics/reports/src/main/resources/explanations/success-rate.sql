@@ -2,7 +2,7 @@
 -- unit: share
 -- total: mean
 -- value: succeeded
--- about: Share of the commits whose checks all passed. Only the last attempt of a run counts.
+-- about: Share of the commits whose checks all passed. Of the runs with the same workflow and event, only the newest counts, with its last attempt.
 SELECT
     at, object, title,
     toFloat64(succeeded) AS value,

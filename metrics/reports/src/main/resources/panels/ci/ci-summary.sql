@@ -1,7 +1,7 @@
 -- title: CI at a glance
 -- order: 400
 -- chart: value
--- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of the checks includes that wait. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
+-- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. A newer run of the same workflow and event replaces an older one. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of the checks includes that wait. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
 WITH checked_at AS at, countIf(conclusion = 'cancelled') AS cancelled, countIf(conclusion = 'success' AND reruns > 0) AS rerun,
     if(conclusion = 'unfinished', NULL, queued_seconds) AS wait_seconds
 SELECT

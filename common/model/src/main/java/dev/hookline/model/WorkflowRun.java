@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param runId run; a re-run keeps the id
  * @param attempt number of the attempt, from 1
  * @param workflow name of the workflow
+ * @param workflowId the provider's id of the workflow; 0 if it sends none
  * @param runName name of this run
  * @param event what started it, such as push or pull_request
  * @param branch branch that it ran for
@@ -28,6 +29,7 @@ public record WorkflowRun(
     long runId,
     long attempt,
     String workflow,
+    long workflowId,
     String runName,
     String event,
     String branch,

@@ -100,6 +100,7 @@ final class RandomChanges {
         runId,
         isGitLab ? 1 : 1 + random.nextInt(2),
         pick("ship", "build"),
+        0,
         "",
         "push",
         "main",

@@ -84,6 +84,22 @@ class GitLabCiTest {
   }
 
   @Test
+  void aPipelineAtAManualJobHasFailedUntilItsFailedJobPasses() {
+    String failed = job(1, "test", "failed", 0, 5, 100);
+    pipeline(1, "push", 0, "manual", 100, failed);
+    assertAttempts("1/1 failure 5 77");
+    pipeline(1, "push", 0, "manual", 300, job(2, "test", "success", 200, 205, 300), failed);
+    assertAttempts("1/1 failure 5 77", "1/2 action_required 5 95");
+  }
+
+  @Test
+  void aJobThatMayFailDoesNotFailAPipelineAtAManualJob() {
+    String lint = job(1, "lint", "failed", 0, 5, 100).replace("}", ",\"allow_failure\":true}");
+    pipeline(1, "push", 0, "manual", 100, lint);
+    assertAttempts("1/1 action_required 5 77");
+  }
+
+  @Test
   void aManualJobAfterAFailureIsNoRetry() {
     String test = job(1, "test", "failed", 0, 5, 100);
     pipeline(1, "push", 0, "failed", 100, test);

@@ -282,6 +282,39 @@ class GitLabImportIT {
   }
 
   @Test
+  void aPipelineAtAManualJobFailsWithAJobThatMayNotFail() throws IOException {
+    String repository = "SELECT repo_id FROM workflow_runs WHERE org = 'day-hooked'";
+    long project = Long.parseLong(tables.lines(repository).get(0));
+    try (FakeApiServer server = new FakeApiServer(START)) {
+      GitLabProjects gitlab = afterTheWorkingDay(server);
+      for (int id : List.of(1, 2)) {
+        gitlab.add(
+            project,
+            "Pipelines",
+            object(
+                "id",
+                "gid://gitlab/Ci::Pipeline/" + id,
+                "status",
+                "MANUAL",
+                "createdAt",
+                at(1),
+                "updatedAt",
+                at(2)));
+        gitlab.add(
+            project,
+            "pipelines/" + id + "/jobs",
+            object("id", id, "name", "test", "status", "failed", "allow_failure", id == 2));
+      }
+      tables.runImport("manual", gitlab.plan(false), directory, any -> {});
+    }
+
+    assertThat(
+            tables.lines(
+                "SELECT conclusion FROM workflow_runs FINAL WHERE org = 'manual' AND run_id < 3 ORDER BY run_id"))
+        .containsExactly("failure", "action_required");
+  }
+
+  @Test
   void theFakeServerHasOnlyFieldsThatGitLabHasAndThatTheQueriesSelect() throws IOException {
     String fields =
         Files.readString(

@@ -25,7 +25,7 @@ final class GitHubWorkflows {
           """
     workflow: name
     workflow_run: id run_attempt name event head_branch head_sha status conclusion html_url
-    workflow_run: created_at run_started_at updated_at
+    workflow_run: workflow_id created_at run_started_at updated_at
     """);
 
   static final List<String> JOB_PATHS =
@@ -61,6 +61,7 @@ final class GitHubWorkflows {
             /* runId= */ id,
             attempt(run),
             /* workflow= */ workflow.isEmpty() ? run.text("name") : workflow,
+            run.number("workflow_id").orElse(0),
             /* runName= */ run.text("name"),
             run.string("event"),
             run.text("head_branch"),

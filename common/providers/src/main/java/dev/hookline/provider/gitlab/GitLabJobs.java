@@ -7,6 +7,8 @@ import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,8 @@ final class GitLabJobs {
   private GitLabJobs() {}
 
   static PathTree withJobs(PathTree tree) {
-    return tree.withElements(JOBS, FIELDS, job -> job.number("id").orElse(0) > 0);
+    List<String> fields = Stream.concat(FIELDS.stream(), Stream.of("allow_failure")).toList();
+    return tree.withElements(JOBS, fields, job -> job.number("id").orElse(0) > 0);
   }
 
   static List<ModelObject> read(ParsedEvent event) {
@@ -52,6 +55,19 @@ final class GitLabJobs {
       jobs.put(job.id(), job);
     }
     return List.copyOf(jobs.values());
+  }
+
+  /**
+   * Returns whether a pipeline's event lists a failed job that is not allowed to fail. A retry has
+   * the name of the job that it replaces, and a higher id.
+   */
+  static boolean hasFailedJob(ParsedEvent event) {
+    Map<String, Fields> newestByName = new HashMap<>();
+    event.fields().elements(JOBS).stream()
+        .sorted(Comparator.comparingLong(job -> job.number("id").orElse(0)))
+        .forEachOrdered(job -> newestByName.put(job.text("name"), job));
+    return newestByName.values().stream()
+        .anyMatch(job -> job.string("status").equals("failed") && !job.isTrue("allow_failure"));
   }
 
   /** Returns the conclusion of a job or pipeline with this status; empty if it has not ended. */

@@ -42,9 +42,7 @@ final class GitLabPipelines {
       return List.of();
     }
     List<WorkflowJob> jobs = GitLabJobs.ofPipeline(event, id, createdAt.get());
-    // A pipeline that waits for a manual job never finishes, so it counts as completed.
-    boolean awaitsManualJob = event.action().equals("manual");
-    String conclusion = awaitsManualJob ? "action_required" : GitLabJobs.conclusion(event.action());
+    String conclusion = conclusion(event);
     boolean completed = !conclusion.isEmpty();
     Instant changedAt =
         Stream.concat(finishedAt.stream(), jobs.stream().flatMap(GitLabPipelines::times))
@@ -67,6 +65,7 @@ final class GitLabPipelines {
             /* runId= */ id,
             /* attempt= */ 1,
             /* workflow= */ name.isEmpty() ? "pipeline" : name,
+            /* workflowId= */ 0,
             /* runName= */ name,
             /* event= */ PULL_REQUEST_SOURCES.contains(source) ? "pull_request" : source,
             /* branch= */ fields.text("ref"),
@@ -86,6 +85,17 @@ final class GitLabPipelines {
     }
     objects.addAll(jobs);
     return objects;
+  }
+
+  /**
+   * A pipeline that waits for a manual job never finishes, so it counts as completed. GitLab gives
+   * it the status manual even if another job has failed.
+   */
+  private static String conclusion(ParsedEvent event) {
+    if (!event.action().equals("manual")) {
+      return GitLabJobs.conclusion(event.action());
+    }
+    return GitLabJobs.hasFailedJob(event) ? "failure" : "action_required";
   }
 
   private static Stream<Instant> times(WorkflowJob job) {

@@ -97,6 +97,7 @@ public final class CiFacts {
         run.runId(),
         run.attempt(),
         run.workflow(),
+        run.workflowId(),
         run.event(),
         run.branch(),
         run.conclusion().isEmpty() ? null : run.conclusion(),

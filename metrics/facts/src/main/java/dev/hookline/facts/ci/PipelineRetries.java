@@ -85,6 +85,7 @@ final class PipelineRetries {
             run.runId(),
             earlierAttempts.size() + 1,
             run.workflow(),
+            run.workflowId(),
             run.runName(),
             run.event(),
             run.branch(),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param runId run; a re-run keeps the id
  * @param attempt number of the attempt, from 1
  * @param workflow name of the workflow
+ * @param workflowId the provider's id of the workflow; 0 if it sends none
  * @param event what started it, such as push or pull_request
  * @param branch branch that it ran for
  * @param conclusion such as success, failure, cancelled or action_required; null until it is
@@ -32,6 +33,7 @@ public record WorkflowRunFact(
     long runId,
     long attempt,
     String workflow,
+    long workflowId,
     String event,
     String branch,
     @Nullable String conclusion,

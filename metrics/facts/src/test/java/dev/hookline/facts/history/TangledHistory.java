@@ -267,6 +267,7 @@ final class TangledHistory extends TangledValues {
                   id,
                   1,
                   pick("Deploy", "Deploy", "Rollback"),
+                  0,
                   "",
                   "push",
                   branch(),
@@ -314,7 +315,8 @@ final class TangledHistory extends TangledValues {
     if (oneIn(5)) {
       objects.put("project", new Repository(from("jira"), 5, pick("SHOP", "OPS"), ""));
     } else if (oneIn(2)) {
-      objects.put(id, new Account(origin, id, account(), pick("human", "bot")));
+      String login = account();
+      objects.put(id + " as " + login, new Account(origin, id, login, pick("human", "bot")));
     } else {
       int team = 1 + random.nextInt(2);
       objects.put(

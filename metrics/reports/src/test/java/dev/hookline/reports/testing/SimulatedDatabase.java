@@ -109,6 +109,7 @@ public final class SimulatedDatabase {
         id,
         1,
         workflow,
+        0,
         "",
         "push",
         "main",

@@ -1,12 +1,14 @@
 package dev.hookline.importer.gitlab;
 
 import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.copy;
 import static dev.hookline.importer.api.ApiFields.id;
 import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,17 @@ final class ProjectPipelines {
 
   /** Jobs are listed by their creation, and a manual job may run much later. */
   private static final Duration MAX_JOB_WAIT = Duration.ofDays(35);
+
+  private static final List<String> JOB_FIELDS =
+      List.of(
+          "id",
+          "name",
+          "status",
+          "allow_failure",
+          "created_at",
+          "started_at",
+          "finished_at",
+          "queued_duration");
 
   private ProjectPipelines() {}
 
@@ -59,6 +72,13 @@ final class ProjectPipelines {
             "duration", pipeline.path("duration"),
             "queued_duration", pipeline.path("queuedDuration"));
     ObjectNode payload = object("object_attributes", attributes);
+    if (status.equals("manual")) {
+      // This status hides a failure, so only the jobs tell the result.
+      ArrayNode builds = payload.putArray("builds");
+      project
+          .list("/pipelines/" + id + "/jobs")
+          .forEach(job -> builds.add(copy(job).retain(JOB_FIELDS)));
+    }
     if (pipeline.hasNonNull("upstream")) {
       payload
           .putObject("source_pipeline")
@@ -84,9 +104,7 @@ final class ProjectPipelines {
 
   private static void emitJob(ProjectStep project, JsonNode job) {
     ObjectNode payload = object("pipeline_id", id(job, "/pipeline/id"));
-    for (String field :
-        List.of(
-            "id", "name", "status", "created_at", "started_at", "finished_at", "queued_duration")) {
+    for (String field : JOB_FIELDS) {
       payload.set("build_" + field, job.get(field));
     }
     project.emit("build", time(job, "/finished_at"), job.path("user"), payload);
