@@ -80,7 +80,8 @@ final class PullRequestRows {
             firstCommitAt,
             latest.createdAt(),
             request.mergedAt(),
-            latest.closedAt()),
+            request.isMergeGuessed(),
+            request.closedAt()),
         new PullRequestFact.Reviews(
             times.ready().firstReadyAt(),
             times.firstReviewAt(),

@@ -245,6 +245,11 @@ final class Story {
     send("workflow_run", map("action", "completed", "workflow_run", run));
   }
 
+  /** Takes the last webhook back, as if its delivery had failed. */
+  void loseLastWebhook() {
+    deliveries.remove(deliveries.size() - 1);
+  }
+
   /** Adds fields to the last webhook, also to its nested objects. */
   void amend(Map<String, ?> fields) {
     Delivery last = deliveries.remove(deliveries.size() - 1);

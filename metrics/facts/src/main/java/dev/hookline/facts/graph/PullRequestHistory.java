@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A pull request with its earlier states.
  *
  * @param states its states, oldest first
- * @param mergedAt when it was merged, also by a bot's push; null if it was not
+ * @param mergedAt when it was merged, also if only a push shows that; null if it was not
  * @param sha its merge commit; empty if there is none or it is unknown
- * @param isShaGuessed whether only the time of a push tells that merge commit
+ * @param isShaGuessed whether only the time of a push or the subject of a commit tells that merge
+ *     commit
  */
 public record PullRequestHistory(
     PullRequest latest,
@@ -53,6 +54,20 @@ public record PullRequestHistory(
     }
     Instant closedAt = latest.closedAt();
     return closedAt == null || latest.state().equals("open") ? Instant.MAX : closedAt;
+  }
+
+  /** Returns when it was merged or closed; null while it is open. */
+  public @Nullable Instant closedAt() {
+    return latest.state().equals("open") && mergedAt != null ? mergedAt : latest.closedAt();
+  }
+
+  /** Returns whether only the subject of a commit says that it was merged. */
+  public boolean isMergeGuessed() {
+    return isShaGuessed && latest.state().equals("open");
+  }
+
+  PullRequestHistory withMerge(Instant at, String mergeCommit, boolean isGuessed) {
+    return new PullRequestHistory(latest, states, at, mergeCommit, isGuessed);
   }
 
   PullRequestHistory withSha(String mergeCommit, boolean isGuessed) {

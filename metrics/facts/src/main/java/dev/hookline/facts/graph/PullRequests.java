@@ -2,7 +2,6 @@ package dev.hookline.facts.graph;
 
 import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.incremental.Relation;
-import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The pull requests of a repository. Each list of merged pull requests is in the order of merges.
@@ -29,7 +27,6 @@ public final class PullRequests {
           .thenComparing(PullRequestChange::action);
 
   private final Index<Long, PullRequestChange> states;
-  private final Index<String, BranchPush> landingPushes;
   private final Relation<PullRequestHistory> all;
   private final Supplier<List<PullRequestHistory>> byNumber;
   private final Index<String, PullRequestHistory> byCommit;
@@ -39,16 +36,11 @@ public final class PullRequests {
   PullRequests(RepositoryObjects objects, PushLog log) {
     states =
         objects.relation(PullRequestChange.class).index(PullRequestChange::number, STATE_ORDER);
-    landingPushes =
-        log.pushes()
-            .filter(BranchPush::byBot)
-            .indexAll(
-                push -> push.commits().stream().map(PullRequests::numberOf).toList(),
-                BranchPush.ORDER);
+    Relation<PullRequest> reported = objects.relation(PullRequest.class);
+    PushedMerges merges = new PushedMerges(reported, log);
     all =
         RebasedMerges.resolve(
-            objects.relation(PullRequest.class).derive(request -> List.of(historyOf(request))),
-            log);
+            reported.derive(request -> List.of(merges.resolve(historyOf(request)))), log);
     byNumber = all.sorted(PullRequestHistory.BY_NUMBER);
     byCommit = all.indexAll(PullRequests::commitsOf, PullRequestHistory.BY_NUMBER);
     mergedByBase =
@@ -98,30 +90,8 @@ public final class PullRequests {
   }
 
   private PullRequestHistory historyOf(PullRequest request) {
-    List<PullRequestChange> ownStates = states.get(request.number());
-    Commit commit = request.state().equals("closed") ? landedByBot(request) : null;
-    return commit != null
-        ? new PullRequestHistory(request, ownStates, commit.pushedAt(), commit.sha(), false)
-        : new PullRequestHistory(
-            request, ownStates, request.mergedAt(), request.mergeCommitSha(), false);
-  }
-
-  /** Returns the first commit that a bot pushed to the base, and whose subject has the number. */
-  private @Nullable Commit landedByBot(PullRequest request) {
-    String number = Long.toString(request.number());
-    return landingPushes.get(number).stream()
-        .filter(push -> push.branch().equals(request.baseRef()))
-        .flatMap(push -> push.commits().stream())
-        .filter(commit -> numberOf(commit).equals(number))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** Returns the pull request number at the end of a commit subject; empty if there is none. */
-  private static String numberOf(Commit commit) {
-    List<String> numbers = commit.mentions().pullRequestNumbers();
-    String number = numbers.isEmpty() ? "" : numbers.get(numbers.size() - 1);
-    return commit.subject().strip().endsWith("(#" + number + ")") ? number : "";
+    return new PullRequestHistory(
+        request, states.get(request.number()), request.mergedAt(), request.mergeCommitSha(), false);
   }
 
   private static List<String> commitsOf(PullRequestHistory request) {

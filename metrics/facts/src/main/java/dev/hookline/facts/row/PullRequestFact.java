@@ -63,6 +63,7 @@ public record PullRequestFact(
    *
    * @param state open, merged or closed
    * @param firstCommitAt when its first commit was written; null if no push reported it
+   * @param isMergeGuessed whether only the subject of a commit says that it was merged
    * @param closedAt when it was merged or closed
    */
   public record Lifecycle(
@@ -71,6 +72,7 @@ public record PullRequestFact(
       @Nullable Instant firstCommitAt,
       Instant createdAt,
       @Nullable Instant mergedAt,
+      boolean isMergeGuessed,
       @Nullable Instant closedAt) {}
 
   /**

@@ -10,7 +10,7 @@ enum SearchTarget {
       """
       scope, change_key, repo_name, number, title, url, issue_keys, first_commit_at, merged_at,
       coding_seconds, pickup_seconds, review_seconds, state, draft, created_at, ready_at,
-      first_review_at, approved_at, closed_at,
+      first_review_at, approved_at, closed_at, is_merge_guessed,
       pickup_working_seconds, review_working_seconds, work_timezone, work_days, work_start_seconds, work_day_seconds"""),
   DIRECT_COMMITS(
       "fact_changes",

@@ -60,7 +60,12 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
    * if the links of all services are certain.
    */
   public @Nullable String guess() {
-    return change.isTrue("is_guess") ? Guesses.reasonAndRemedy(deployments) : null;
+    if (!change.isTrue("is_guess")) {
+      return null;
+    }
+    return pullRequest.isTrue("is_merge_guessed")
+        ? Guesses.ASSUMED_MERGE
+        : Guesses.reasonAndRemedy(deployments);
   }
 
   /** Returns whether it is live only by a guess. A later deployment may prove a guessed link. */

@@ -147,6 +147,9 @@ final class ChangeTimeline {
       timeline.addNote(
           "The first commit is dated after it was opened or pushed, so coding starts then.");
     }
+    if (status.pullRequest().isTrue("is_merge_guessed")) {
+      timeline.addNote(Guesses.ASSUMED_MERGE);
+    }
     if (status.change().exists() && !row.has("coding_seconds")) {
       timeline.addNote(
           "It comes from an imported clone, which knows no reviews, and has the commit's date as the time of the push.");

@@ -34,7 +34,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   private static final String PULL_REQUEST_COLUMNS =
       """
       state, draft, base_ref, head_ref, head_sha, commit_shas, created_at, ready_at,
-      first_review_at, approved_at, closed_at, additions, deletions, changed_files,
+      first_review_at, approved_at, closed_at, is_merge_guessed, additions, deletions, changed_files,
       pickup_working_seconds, review_working_seconds, work_timezone, work_days, work_start_seconds, work_day_seconds""";
   private static final String DEPLOYMENT_COLUMNS =
       """

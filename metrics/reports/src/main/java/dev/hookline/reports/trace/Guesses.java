@@ -7,6 +7,8 @@ import java.util.List;
 final class Guesses {
   static final String ASSUMED_ROLLBACK =
       "A rollback workflow does not report what it restores, so the commit is a guess. For a certain commit, start the workflow on the tag of the older release.";
+  static final String ASSUMED_MERGE =
+      "No event reported the merge, so it is guessed from a commit whose subject ends with the number. For a certain merge, redeliver its webhook or run 'hookline import'.";
   private static final String UNKNOWN_COMMIT =
       "The deployed commit is unknown, so Hookline went by the time. For a certain link, the deployment must name its commit.";
   private static final String UNKNOWN_HISTORY =

@@ -15,6 +15,7 @@ import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
@@ -58,6 +59,7 @@ class GuessedLinksIT {
     webhooks.add(report("web", hoursAgo(2), ""));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     new SimulatedDatabase(database.writer())
+        .add("lossy", withoutTheEventOfAMerge().stream())
         .add("acme", webhooks.stream())
         .applyCatalog("acme", CATALOG)
         .computeFacts();
@@ -77,6 +79,19 @@ class GuessedLinksIT {
     assertThat(page.answer())
         .startsWith("Probably live in cart")
         .contains("Its deployment is a guess.", REMEDY);
+  }
+
+  @Test
+  void aChangeNamesTheGuessOfItsMerge() {
+    SearchResult.Change merged =
+        Search.find(analyst, "lossy", "Squashed", ZoneOffset.UTC, now).changes().get(0);
+    TracePage page =
+        new TraceReader(analyst, "lossy", PeopleVisibility.VISIBLE, ZoneOffset.UTC, now)
+            .change(merged.key())
+            .orElseThrow();
+
+    assertThat(merged.guess()).isEqualTo(Guesses.ASSUMED_MERGE);
+    assertThat(page.answer()).contains(Guesses.ASSUMED_MERGE);
   }
 
   @Test
@@ -106,6 +121,19 @@ class GuessedLinksIT {
   void aSharedChangeFailsOnlyForTheServiceThatFailed() {
     assertThat(rowsOf("humans-and-agents", "cart")).contains("0 of 1");
     assertThat(rowsOf("humans-and-agents", "web")).contains("1 of 1");
+  }
+
+  private static List<Webhook> withoutTheEventOfAMerge() {
+    List<Webhook> webhooks = new ArrayList<>();
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
+    SimulatedRepository shop = acme.repository("shop");
+    User author = acme.user("ada");
+    shop.pullRequest(
+            author, hoursAgo(5), "topic", shop.commit(author, hoursAgo(6), "a").message("Squashed"))
+        .merge(author, hoursAgo(4), MergeMethod.SQUASH);
+    webhooks.removeIf(webhook -> new String(webhook.body(), UTF_8).contains("\"merged\":true"));
+    webhooks.add(report("shop", hoursAgo(3), ", \"commit\": \"" + shop.head() + "\""));
+    return webhooks;
   }
 
   private static String rowsOf(String panel, String service) {
