@@ -1,4 +1,5 @@
 -- Each account with its kind and its person, according to the catalog.
+-- The catalog may name it by a former login, unless another account has that login now.
 CREATE VIEW ${database}.v_accounts
 (
     org        LowCardinality(String) COMMENT 'organisation',
@@ -11,23 +12,37 @@ CREATE VIEW ${database}.v_accounts
 WITH
     lowerUTF8(account.login) AS name,
     concat(account.source, ':', account.account_id) AS own_id,
-    [lower(own_id), concat(account.source, ':', name)] AS names,
+    arrayPushFront(arrayFilter(former -> former <> '' AND (account.org, account.source, former) NOT IN (
+        SELECT org, source, lowerUTF8(argMax(login, (version, login))) FROM ${database}.accounts GROUP BY org, source, account_id),
+        account.all_logins), name) AS logins,
+    arrayPushFront(arrayMap(text -> concat(account.source, ':', text), logins), lower(own_id)) AS names,
     listed -> arrayMap(text -> lowerUTF8(text), listed) AS lower_case,
-    arrayFirst(entry -> hasAny(lower_case(entry.2), names), catalog.people).1 AS known_person
+    arrayFirst(found -> found <> '',
+        arrayMap(own_name -> arrayFirst(entry -> has(lower_case(entry.2), own_name), catalog.people).1, names)) AS known_person
 SELECT
     account.org AS org,
     account.source AS source,
     account.account_id AS account_id,
     account.login AS login,
     multiIf(
-        hasAny(lower_case(catalog.bots), arrayPushBack(names, name)), 'bot',
-        hasAny(lower_case(catalog.agents), arrayPushBack(names, name))
+        hasAny(lower_case(catalog.bots), arrayConcat(names, logins)), 'bot',
+        hasAny(lower_case(catalog.agents), arrayConcat(names, logins))
             OR (account.org, account.source, account.account_id) IN (SELECT org, source, account_id FROM ${database}.fact_agents FINAL), 'agent',
         account.kind = 'bot'
             OR ((match(name, '[-_]bot$|^(renovate|dependabot)$') OR match(account.login, '[^[:space:]]Bot$')) AND known_person = ''), 'bot',
         'human') AS kind,
     if(known_person <> '', known_person, own_id) AS person
-FROM (SELECT * FROM ${database}.accounts FINAL) AS account
+FROM
+(
+    SELECT
+        org, source, account_id,
+        arrayReverseSort(groupArray((state.version, state.login, toString(state.kind)))) AS newest_first,
+        newest_first[1].2 AS login,
+        newest_first[1].3 AS kind,
+        arrayMap(each -> lowerUTF8(each.2), newest_first) AS all_logins
+    FROM ${database}.accounts AS state FINAL
+    GROUP BY org, source, account_id
+) AS account
 LEFT JOIN
 (
     SELECT

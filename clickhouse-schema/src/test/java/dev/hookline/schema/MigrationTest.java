@@ -40,7 +40,7 @@ class MigrationTest {
           .allMatch(
               statement ->
                   statement.matches(
-                      "(?s).*( IF NOT EXISTS\\s|GRANT |REVOKE | MODIFY (SETTINGS?|COLUMN) | COMMENT COLUMN | MATERIALIZE INDEX | WHERE payload IS NULL ).*"));
+                      "(?s).*( IF NOT EXISTS\\s|GRANT |REVOKE | MODIFY (SETTINGS?|COLUMN) | COMMENT COLUMN | MATERIALIZE INDEX | WHERE payload IS NULL |INSERT INTO \\S+accounts ).*"));
     }
   }
 

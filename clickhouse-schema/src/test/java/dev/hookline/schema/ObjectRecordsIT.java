@@ -55,7 +55,8 @@ class ObjectRecordsIT {
                         "SELECT engine_full FROM system.tables WHERE database = 'DB' AND name = '%s'"
                             .formatted(type.table()))
                     .get(0))
-            .startsWith("ReplacingMergeTree(version) ORDER BY (org, source, ")
+            .startsWith("ReplacingMergeTree(version) ")
+            .contains("ORDER BY (org, source, ")
             .contains("non_replicated_deduplication_window = 0");
       }
     }

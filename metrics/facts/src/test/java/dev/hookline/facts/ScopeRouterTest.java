@@ -70,6 +70,17 @@ class ScopeRouterTest {
   }
 
   @Test
+  void aReturnToAFormerLoginIsNoRepetition() {
+    Store store = withCommitBy("mira");
+    store.put(Map.of("first", new Account(at(1), "1", "mira", "human")));
+    store.put(Map.of("second", new Account(at(3), "1", "mira-v", "human")));
+
+    assertThat(store.put(Map.of("first", new Account(at(2), "1", "mira", "human")))).isEmpty();
+    assertThat(store.put(Map.of("first", new Account(at(4), "1", "mira", "human"))))
+        .containsExactly("github:1");
+  }
+
+  @Test
   void aScopeIsComputedAgainIfAnAnswerChangedDuringItsComputation() {
     Store store = withCommitBy("mira");
     DeliveryScope scope = store.router.scope("github:1");

@@ -44,7 +44,8 @@ public final class TestObjects {
       Path.of(
           System.getProperty("hookline.root"), "clickhouse-schema/src/main/resources/migrations");
   private static final Pattern TABLE =
-      Pattern.compile("(?ms)^CREATE TABLE [^.]*\\.(\\w+)$.*?^ORDER BY \\(?([^)\\n]*)");
+      Pattern.compile(
+          "(?m)^(?:CREATE|ALTER) TABLE [^.]*\\.(\\w+)$[^$]*?^(?: +MODIFY )?ORDER BY \\(?([^)\\n]*)");
   private static final Pattern RELATIVE_TIME = Pattern.compile("\\{now([+-]\\d+)}");
   private static final Pattern PADDING = Pattern.compile("\\{pad (\\d+)}");
   private static final DateTimeFormatter GITLAB_TIME =

@@ -152,7 +152,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.failedFields()).containsExactly("object_difference");
     assertThat(report.examples().get(0).detail())
         .startsWith(
-            "differences in accounts: 1 (run 'hookline rebuild'), such as: ('acme', 'github', '7') lacks version");
+            "differences in accounts: 1 (run 'hookline rebuild'), such as: ('acme', 'github', '7', 'abbott') lacks version");
     assertThat(audit(Optional.of(afterB), TIMEOUT).objects().differing()).isOne();
   }
 

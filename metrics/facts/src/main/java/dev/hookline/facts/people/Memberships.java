@@ -61,9 +61,10 @@ final class Memberships {
     // A member from the catalog stays until an event ends the membership.
     for (Map.Entry<String, List<String>> team : catalog.teams().entrySet()) {
       for (String member : team.getValue()) {
-        String person = people.personOf(member);
-        Instant until = firstLeftAt.get(List.of(team.getKey(), person));
-        memberships.add(new Membership(team.getKey(), person, Instant.EPOCH, until));
+        for (String person : people.personsOf(member)) {
+          Instant until = firstLeftAt.get(List.of(team.getKey(), person));
+          memberships.add(new Membership(team.getKey(), person, Instant.EPOCH, until));
+        }
       }
     }
     Map<String, Set<String>> members =

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -28,11 +29,21 @@ public final class People {
    */
   public record Identity(String login, String kind, String person) {}
 
+  private static final Comparator<Account> OLDEST_FIRST =
+      Comparator.comparingLong((Account account) -> account.origin().version())
+          .thenComparing(Account::accountId)
+          .thenComparing(Account::login)
+          .thenComparing(Account::kind);
+
   private final Set<String> bots;
   private final Set<String> agents;
   private final Map<String, String> personByAccount = new HashMap<>();
   private final Map<String, Account> newestAccounts = new TreeMap<>();
   private final Map<String, Account> accountByLogin = new HashMap<>();
+
+  /** The accounts that have had a login which no account has now. The last user comes last. */
+  private final Map<String, List<Account>> formerUsers = new HashMap<>();
+
   private final NameIndex<Identity> byId = new NameIndex<>("account");
 
   /** Each list starts with the smallest team. */
@@ -52,16 +63,15 @@ public final class People {
                 accounts.forEach(account -> personByAccount.putIfAbsent(account, person)));
   }
 
-  /** Builds the directory of one organisation from the newest version of each object. */
+  /**
+   * Builds the directory of one organisation from the newest version of each object.
+   *
+   * @param accounts one for each login that an account has had
+   */
   public static People of(
       Catalog catalog, Collection<Account> accounts, Collection<TeamChange> teamChanges) {
     People people = new People(catalog);
-    // A login can pass to another account. It belongs to the account that used it last.
-    accounts.stream()
-        .sorted(
-            Comparator.comparingLong((Account account) -> account.origin().version())
-                .thenComparing(Account::accountId))
-        .forEach(people::add);
+    people.addAll(accounts.stream().sorted(OLDEST_FIRST).toList());
     for (Membership membership : Memberships.of(catalog, teamChanges, people)) {
       people
           .membershipsByPerson
@@ -74,19 +84,19 @@ public final class People {
   /** Returns who has this account. An unknown account is a human, unless the catalog lists it. */
   public Identity byId(String source, String accountId) {
     Identity known = byId.get(source + ":" + accountId);
-    return known != null ? known : identify(source, accountId, "", false);
+    return known != null ? known : identify(source, accountId, List.of(""), false);
   }
 
   /**
-   * Returns who has this login, such as a commit's author. Ignores case. Facts may use the login,
-   * the kind and the teams of the result, but not its person.
+   * Returns who has this login or had it last, such as a commit's author. Ignores case. Facts may
+   * use the login, the kind and the teams of the result, but not its person.
    *
    * @param markedAsBot whether the provider calls the account a bot; used if no account has the
    *     login
    */
   public Identity byLogin(String source, String login, boolean markedAsBot) {
     Identity known = byLogin.get(lower(source + ":" + login));
-    return known != null ? known : identify(source, lower(login), login, markedAsBot);
+    return known != null ? known : identify(source, lower(login), List.of(login), markedAsBot);
   }
 
   /**
@@ -133,10 +143,17 @@ public final class People {
         .toList();
   }
 
-  /** Returns whether an account is the last account that used its login, or has no login. */
-  public boolean hasLogin(Account account) {
-    Account owner = accountByLogin.get(lower(account.origin().source() + ":" + account.login()));
-    return owner == null || owner.accountId().equals(account.accountId());
+  /**
+   * Returns whether a higher version of an account would change nothing: it is the account's newest
+   * state, and no other account has used its login later.
+   */
+  public boolean isCurrent(Account account) {
+    Account newest = newestAccounts.get(idOf(account));
+    Account owner = accountByLogin.get(loginOf(account));
+    return newest != null
+        && newest.login().equals(account.login())
+        && newest.kind().equals(account.kind())
+        && (owner == null || owner.accountId().equals(account.accountId()));
   }
 
   /** Returns the indexes from which all answers come. */
@@ -151,47 +168,74 @@ public final class People {
         .toList();
   }
 
-  /** Returns the person that the catalog means by a team's member: a person or an account. */
-  String personOf(String member) {
+  /** Returns the people that the catalog means by a team's member: a person or an account. */
+  List<String> personsOf(String member) {
     int colon = member.indexOf(':');
     if (colon < 0) {
-      return member;
+      return List.of(member);
     }
     String source = lower(member.substring(0, colon));
     String name = member.substring(colon + 1);
     Identity known = byId.get(source + ":" + name);
-    return (known != null ? known : byLogin(source, name, false)).person();
-  }
-
-  private void add(Account account) {
-    String source = account.origin().source();
-    Identity identity =
-        identify(source, account.accountId(), account.login(), account.kind().equals("bot"));
-    byId.put(source + ":" + account.accountId(), identity);
-    newestAccounts.put(source + ":" + account.accountId(), account);
-    if (!account.login().isEmpty()) {
-      String login = lower(source + ":" + account.login());
-      byLogin.put(login, identity);
-      accountByLogin.put(login, account);
+    if (known == null && formerUsers.containsKey(lower(member))) {
+      return formerUsers.get(lower(member)).stream()
+          .map(account -> byId(source, account.accountId()).person())
+          .toList();
     }
+    return List.of((known != null ? known : byLogin(source, name, false)).person());
   }
 
-  private Identity identify(String source, String accountId, String login, boolean markedAsBot) {
+  /** A login can pass to another account. It then no longer means the accounts that gave it up. */
+  private void addAll(List<Account> oldestFirst) {
+    oldestFirst.forEach(account -> newestAccounts.put(idOf(account), account));
+    List<Account> named =
+        oldestFirst.stream().filter(account -> !account.login().isEmpty()).toList();
+    named.stream()
+        .filter(account -> account.equals(newestAccounts.get(idOf(account))))
+        .forEach(account -> accountByLogin.put(loginOf(account), account));
+    Map<String, List<String>> formerLogins = new HashMap<>();
+    for (Account account : named) {
+      if (!accountByLogin.containsKey(loginOf(account))) {
+        formerUsers.computeIfAbsent(loginOf(account), login -> new ArrayList<>()).add(account);
+        formerLogins
+            .computeIfAbsent(idOf(account), id -> new ArrayList<>())
+            .add(0, account.login());
+      }
+    }
+    newestAccounts.forEach(
+        (id, account) -> {
+          List<String> logins = new ArrayList<>(List.of(account.login()));
+          logins.addAll(formerLogins.getOrDefault(id, List.of()));
+          boolean isBot = account.kind().equals("bot");
+          byId.put(id, identify(account.origin().source(), account.accountId(), logins, isBot));
+        });
+    formerUsers.forEach((login, users) -> addLogin(login, users.get(users.size() - 1)));
+    accountByLogin.forEach(this::addLogin);
+  }
+
+  private void addLogin(String login, Account account) {
+    byLogin.put(login, byId(account.origin().source(), account.accountId()));
+  }
+
+  /** Takes the account's logins, newest first. The catalog's entry for the id wins over them. */
+  private Identity identify(
+      String source, String accountId, List<String> logins, boolean markedAsBot) {
     String id = source + ":" + accountId;
-    String person = personByAccount.get(lower(id));
-    if (person == null) {
-      person = personByAccount.getOrDefault(lower(source + ":" + login), id);
-    }
+    String login = logins.get(0);
+    List<String> names = new ArrayList<>(List.of(lower(id)));
+    logins.forEach(each -> names.add(lower(source + ":" + each)));
+    String person =
+        names.stream().map(personByAccount::get).filter(Objects::nonNull).findFirst().orElse(id);
+    // The lists of bots and agents may leave out the source.
+    logins.forEach(each -> names.add(lower(each)));
     // An ordinary account such as renovate-bot is a bot, unless the catalog gives it to a person.
     boolean hasBotName = login.matches(".*\\SBot") || CatalogDefaults.BOT_LOGINS.matches(login);
     boolean isBot = markedAsBot || (hasBotName && person.equals(id));
-    return new Identity(login, kindOf(source, accountId, login, isBot), person);
+    return new Identity(login, kindOf(names, login, isBot), person);
   }
 
   /** The catalog decides first. Otherwise a bot with a well-known login is an agent. */
-  private String kindOf(String source, String accountId, String login, boolean isBot) {
-    List<String> names =
-        List.of(lower(source + ":" + accountId), lower(source + ":" + login), lower(login));
+  private String kindOf(List<String> names, String login, boolean isBot) {
     if (names.stream().anyMatch(bots::contains)) {
       return "bot";
     }
@@ -202,6 +246,14 @@ public final class People {
       return "human";
     }
     return CatalogDefaults.AGENTS.contains(lower(login).replace("[bot]", "")) ? "agent" : "bot";
+  }
+
+  private static String idOf(Account account) {
+    return account.origin().source() + ":" + account.accountId();
+  }
+
+  private static String loginOf(Account account) {
+    return lower(account.origin().source() + ":" + account.login());
   }
 
   private static String lower(String text) {

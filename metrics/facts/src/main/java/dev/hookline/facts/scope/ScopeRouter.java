@@ -180,7 +180,7 @@ public final class ScopeRouter {
         replace(
             teamChanges, only(TeamChange.class, oldObjects), only(TeamChange.class, newObjects));
     if (hasTeamChanges
-        || !areRepeated(oldAccounts, newAccounts, ScopeRouter::fields, people::hasLogin)) {
+        || !areRepeated(oldAccounts, newAccounts, ScopeRouter::fields, people::isCurrent)) {
       people = People.of(catalog, accounts, teamChanges);
     }
   }

@@ -98,6 +98,47 @@ class PeopleTest {
   }
 
   @Test
+  void theCatalogMatchesEachLoginThatAnAccountHasHad() {
+    List<Account> accounts = new ArrayList<>(ACCOUNTS);
+    List.of("1", "2", "5", "6").forEach(id -> accounts.add(account(id, "new-" + id, "human", 2)));
+    Catalog catalog =
+        parse(
+            """
+            {people: {ada: ['github:ada']}, teams: {core: [ada], web: ['github:Claude']},
+             bots: ['github:deployer'], agents: [helper]}""");
+    People people = People.of(catalog, accounts, List.of());
+
+    assertThat(List.of("1", "5", "6"))
+        .map(id -> people.byId("github", id))
+        .containsExactly(
+            new Identity("new-1", "human", "ada"),
+            new Identity("new-5", "bot", "github:5"),
+            new Identity("new-6", "agent", "github:6"));
+    assertThat(people.teams(people.byId("github", "2"), at(1), "")).containsExactly("web");
+    assertThat(people.byLogin("github", "claude", false)).isEqualTo(people.byId("github", "2"));
+  }
+
+  @Test
+  void aFormerLoginMeansOnlyTheAccountThatHasItNow() {
+    Catalog catalog = parse("{teams: {core: ['github:kim']}, bots: [kim]}");
+    List<Account> accounts =
+        new ArrayList<>(
+            List.of(
+                account("7", "kim", "human", 3),
+                account("7", "kim-a", "human", 4),
+                account("8", "Kim", "human", 2)));
+    People people = People.of(catalog, accounts, List.of());
+
+    assertThat(people.memberships()).extracting(Membership::person).containsExactly("github:8");
+    assertThat(people.byId("github", "7").kind()).isEqualTo("human");
+
+    accounts.add(account("8", "kim-b", "human", 5));
+    assertThat(People.of(catalog, accounts, List.of()).memberships())
+        .extracting(Membership::person)
+        .containsExactly("github:7", "github:8");
+  }
+
+  @Test
   void membershipsEndWithLeavingTheTeamOrTheOrganisationOrWithTheTeam() {
     List<TeamChange> changes =
         new ArrayList<>(

@@ -128,11 +128,13 @@ public record KnownNames(ClickHouseClient clickhouse) {
     return names(Sql.of(query).bind("org", org).bind("kind", kind));
   }
 
-  /** Returns each account by login and by id, such as {@code github:ada} and {@code github:7}. */
+  /**
+   * Returns each account by its logins and by id, such as {@code github:ada} and {@code github:7}.
+   */
   public Set<String> accounts(String org) {
     String query =
         """
-        SELECT concat(source, ':', arrayJoin([login, account_id])) FROM v_accounts WHERE org = {org:String}
+        SELECT concat(source, ':', arrayJoin([login, account_id])) FROM accounts WHERE org = {org:String}
         """;
     return names(Sql.of(query).bind("org", org));
   }
