@@ -40,6 +40,22 @@ class LostMergeStoriesTest {
         .containsExactlyInAnyOrder(tuple(sha("m"), "commit"), tuple(sha("d"), "commit"));
   }
 
+  @Test
+  void aForkWhoseBranchHasTheNameOfTheBaseIsNotMergedByAPull() {
+    Story story = new Story("github");
+    story.merge(1, "main", "h", "main", "m");
+    story.loseLastWebhook();
+    story.push(
+        "main",
+        commit("h", "Work"),
+        commit("m", "Merge pull request #1 from ada/main"),
+        commit("p", "Merge branch 'main' of example.com:acme/shop"));
+
+    assertThat(story.rows("").all(ChangeFact.class))
+        .extracting(ChangeFact::sha)
+        .contains(sha("m"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"github", "gitlab"})
   void aFastForwardIsOneChange(String source) {

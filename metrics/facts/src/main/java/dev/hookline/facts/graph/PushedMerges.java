@@ -98,11 +98,14 @@ final class PushedMerges {
   private static String mergeCommitIn(BranchPush push, PullRequestHistory open) {
     PullRequest request = open.latest();
     String reference = referenceTo(request);
+    // The branch of a fork can have the name of the base.
+    boolean hasOwnName = !request.headRef().equals(request.baseRef());
     int head = push.positionOf(request.headSha());
     for (int i = push.commits().size() - 1; head >= 0 && i > head; i--) {
       Commit commit = push.commits().get(i);
       List<String> words = WORD_BREAK.splitAsStream(commit.subject()).toList();
-      boolean namesRequest = words.contains(reference) || words.contains(request.headRef());
+      boolean namesRequest =
+          words.contains(reference) || (hasOwnName && words.contains(request.headRef()));
       if ((commit.subject().startsWith("Merge ") && namesRequest)
           || referenceOf(commit).equals(reference)) {
         return commit.sha();
