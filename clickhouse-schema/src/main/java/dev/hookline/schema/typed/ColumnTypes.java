@@ -51,7 +51,7 @@ final class ColumnTypes {
               ${epoch} BETWEEN 1e8 AND 1e10, ${epoch} * 1000000, ${epoch} BETWEEN 1e11 AND 1e13, ${epoch} * 1000,
               ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), 'UTC'),
           match(${text}, ${out_of_range}), NULL,
-          (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5])')
+          (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5][0-9])')
               AND toString(toDate32OrNull(left(${text}, 10))) = left(${text}, 10))
               OR match(${text}, '^([A-Za-z]{3}, )?[0-9]{1,2} [A-Za-z]{3} (19|2[0-2])[0-9]{2} '),
           parseDateTime64BestEffortOrNull(${text}, 6, 'UTC'),

@@ -79,6 +79,7 @@ class TypedTablesIT {
       DateTime | "2026-03-30T09:00:00-03:30" | 2026-03-30 12:30:00
       DateTime | "Mon, 02 Mar 2026 25:00:00 +0000" | NULL
       DateTime | "00 Mar 2026 10:00:00 +0000" | NULL
+      DateTime | "2026-03-01T10:5" | NULL
       DateTime | 0 | NULL
       DateTime64(3) | 1772442000.123 | 2026-03-02 09:00:00.123
       DateTime64(3) | "1772442000123" | 2026-03-02 09:00:00.123
