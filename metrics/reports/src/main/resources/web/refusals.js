@@ -44,10 +44,7 @@ const REASONS = {
   ],
   "too-large": ["The body is too large", "Send a smaller body. The response names the limit."],
   rate: ["Over the rate limit", "Send more slowly, or raise the organisation's “rateLimit”."],
-  months: [
-    "Times in too many months",
-    "Send again after 20 seconds, and sort a backfill by time.",
-  ],
+  months: ["Times in too many months", "Send again after 20 seconds, and sort a backfill by time."],
   "slow-body": ["The body took too long", "Check the network and any proxy."],
   interrupted: ["The body ended too early", "Check the network and any proxy."],
   busy: ["The gateway was busy or stopping", `${SEND_AGAIN} If this recurs, raise its “limits”.`],
