@@ -99,14 +99,11 @@ class ReplicatedIT {
             "ALTER USER u MODIFY SETTINGS insert_quorum = 'auto'")) {
       all.add(ClusterDdl.rewrite(sql, "one"));
     }
-    assertThat(all)
-        .allSatisfy(
-            sql ->
-                assertThat(
-                        client.text(
-                            Sql.of("SELECT formatQuerySingleLine({sql:String})").bind("sql", sql),
-                            "TSVRaw"))
-                    .contains(" ON CLUSTER one"));
+    for (String sql : all) {
+      Sql format = Sql.of("SELECT formatQuerySingleLine({sql:String})").bind("sql", sql);
+      // Replication copies inserted rows, so an INSERT runs on one replica.
+      assertThat(client.text(format, "TSVRaw")).containsPattern("^INSERT | ON CLUSTER one");
+    }
     assertThatThrownBy(() -> ClusterDdl.rewrite("RENAME TABLE a TO b", "one"))
         .hasMessageContaining("cannot rewrite");
   }
