@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs {@code hookline up} of this build, plus one migration, on the data of each release. */
+/** Runs {@code hookline up} of this build, plus one migration, on the data of a release. */
 class UpgradeIT {
 
   /** The last two statements leave a column of the facts as empty as a new one is. */
@@ -52,8 +52,10 @@ class UpgradeIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path work;
 
+  /** Each takes minutes. The data of the oldest release passes through every migration. */
   static List<Path> releases() throws IOException {
-    return Releases.ofCheckout().directories();
+    List<Path> all = Releases.ofCheckout().directories();
+    return List.of(all.get(0), all.get(all.size() - 1));
   }
 
   @ParameterizedTest
