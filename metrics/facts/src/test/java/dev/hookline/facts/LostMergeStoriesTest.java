@@ -51,9 +51,7 @@ class LostMergeStoriesTest {
         commit("m", "Merge pull request #1 from ada/main"),
         commit("p", "Merge branch 'main' of example.com:acme/shop"));
 
-    assertThat(story.rows("").all(ChangeFact.class))
-        .extracting(ChangeFact::sha)
-        .contains(sha("m"));
+    assertThat(story.rows("").all(ChangeFact.class)).extracting(ChangeFact::sha).contains(sha("m"));
   }
 
   @ParameterizedTest

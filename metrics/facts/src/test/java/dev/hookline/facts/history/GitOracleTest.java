@@ -77,7 +77,7 @@ class GitOracleTest {
       Team team = seed % 2 == 0 ? Team.TRUNK : Team.RELEASES;
       try (Repository repository = new InMemoryRepository(new DfsRepositoryDescription("shop"))) {
         RandomHistory history = RandomHistory.generate(repository, team, seed, STEPS);
-        compareOnGitHub(history, team, seed);
+        compareOnGitHub(history, history.noteUnreportedMerges(), team, seed);
         compareOnGitLab(history, team, seed);
       } catch (RuntimeException e) {
         throw new AssertionError("seed %d: %s".formatted(seed, e), e);
@@ -106,7 +106,7 @@ class GitOracleTest {
         oracle, seed, team + " on GitLab, lost pushes", pullRequests(Catalog.DEFAULT, incomplete));
   }
 
-  private void compareOnGitHub(RandomHistory history, Team team, int seed) {
+  private void compareOnGitHub(RandomHistory history, List<Long> unreported, Team team, int seed) {
     Oracle oracle = history.oracle();
     List<ModelObject> webhooks = new ArrayList<>(TestObjects.of(history.deliveries()));
     List<ChangeFact> inOrder = pullRequests(Catalog.DEFAULT, webhooks);
@@ -123,14 +123,20 @@ class GitOracleTest {
     history.commits().forEach(commit -> incomplete.add(withParents(commit)));
     List<ChangeFact> exact = pullRequests(Catalog.DEFAULT, incomplete);
     check(oracle, seed, team + ", lost pushes, all parents", exact);
-    assertThat(links(exact)).as("seed %d", seed).isEqualTo(oracle.firstDeployments());
+    // Only a push shows an unreported merge, and that push may be lost.
+    SortedMap<Long, String> links = links(exact);
+    SortedMap<Long, String> expected = oracle.firstDeployments();
+    expected.keySet().removeIf(number -> unreported.contains(number) && !links.containsKey(number));
+    assertThat(links).as("seed %d", seed).isEqualTo(expected);
+    Set<Long> live = oracle.pullRequestsIn(oracle.deployments().size());
+    live.retainAll(expected.keySet());
     assertThat(exact)
         .as("seed %d", seed)
         .extracting(row -> row.deployment().linkMethod())
         .doesNotContain("time");
     assertThat(exact.stream().filter(row -> row.liveness().isLive()).map(ChangeFact::number))
         .as("live with seed %d", seed)
-        .containsExactlyInAnyOrderElementsOf(oracle.pullRequestsIn(oracle.deployments().size()));
+        .containsExactlyInAnyOrderElementsOf(live);
   }
 
   /** Asserts that each link by commit leads to a deployment that has the change, and counts. */

@@ -95,6 +95,21 @@ public final class RandomHistory {
     return github.deliveries();
   }
 
+  /**
+   * Tells the oracle of the open pull requests whose head has reached their base, as by a later
+   * hotfix. No event reports these merges. Returns their numbers.
+   */
+  List<Long> noteUnreportedMerges() throws IOException {
+    List<Long> numbers = new ArrayList<>();
+    for (Topic topic : open) {
+      if (git.contains(github.tip(topic.base), topic.head)) {
+        oracle.merged(topic, topic.head);
+        numbers.add(topic.number);
+      }
+    }
+    return numbers;
+  }
+
   Oracle oracle() {
     return oracle;
   }
