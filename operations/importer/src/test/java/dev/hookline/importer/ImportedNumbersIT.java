@@ -146,8 +146,9 @@ class ImportedNumbersIT {
     assertThat(
             tables.lines(
                 // An import does not know the requested reviewers.
+                // The simulated webhooks have no workflow_id, for which the fake API invents one.
                 "SELECT arraySort(groupArray(org)) AS orgs,"
-                    + " toString(tuple(* EXCEPT '^(org|knows_requests|requested_reviewer_logins)$')) AS row FROM "
+                    + " toString(tuple(* EXCEPT '^(org|knows_requests|requested_reviewer_logins|workflow_id)$')) AS row FROM "
                     + view
                     + " GROUP BY row HAVING orgs <> ['hooked', 'imported', 'mixed'] ORDER BY row LIMIT 6"))
         .isEmpty();
