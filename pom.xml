@@ -37,12 +37,7 @@
     <module>operations/audit</module>
     <module>operations/maintenance</module>
     <module>operations/importer</module>
-
-    <module>metrics/facts</module>
-    <module>metrics/fact-store</module>
-    <module>metrics/findings</module>
-    <module>metrics/reports</module>
-    <module>metrics/alerts</module>
+    <module>operations/alerts</module>
 
     <module>common/model</module>
     <module>common/providers</module>
@@ -67,8 +62,7 @@
     <!-- The layers. Each lists the modules that its members may use outside their tests. -->
     <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
     <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
-    <layer.metrics>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:facts,dev.hookline:fact-store,dev.hookline:findings,dev.hookline:reports,dev.hookline:alerts</layer.metrics>
-    <layer.operations>${layer.metrics},dev.hookline:audit,dev.hookline:maintenance,dev.hookline:importer</layer.operations>
+    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:alerts,dev.hookline:audit,dev.hookline:maintenance,dev.hookline:importer</layer.operations>
     <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
     <layer.dev>dev.hookline</layer.dev>
     <!-- A module outside common/ names its layer here. The enforcer checks it. -->
@@ -148,20 +142,20 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>findings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -300,7 +294,7 @@
               <goals><goal>copy</goal></goals>
               <configuration>
                 <artifactItems>
-                  <artifactItem><groupId>dev.hookline</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></artifactItem>
+                  <artifactItem><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></artifactItem>
                 </artifactItems>
               </configuration>
             </execution>
@@ -383,6 +377,12 @@
   </build>
 
   <profiles>
+    <!-- The application is built if its folder is there. -->
+    <profile>
+      <id>delivery-metrics</id>
+      <activation><file><exists>${basedir}/delivery-metrics/pom.xml</exists></file></activation>
+      <modules><module>delivery-metrics</module></modules>
+    </profile>
     <!-- The checks of a full build. `-Dfast` leaves them out while a class is being written. -->
     <profile>
       <id>checks</id>

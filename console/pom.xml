@@ -18,7 +18,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>runtime</scope></dependency>
@@ -26,7 +26,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -20,8 +20,8 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>findings</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>

@@ -17,18 +17,18 @@
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><scope>test</scope><type>test-jar</type></dependency>
   </dependencies>
 
   <build>

@@ -1,5 +1,5 @@
 // sbom.mjs BOM ECHARTS DIRECTORY: writes sbom.cdx.json and THIRD-PARTY.txt into the archive's directory.
-// BOM is the CycloneDX file of all Maven modules, ECHARTS the npm package in the jar of metrics/reports.
+// BOM is the CycloneDX file of all Maven modules, ECHARTS the npm package in the jar of delivery-metrics/reports.
 // It keeps what the directory has, and fails if a jar there is not in BOM with its checksum.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

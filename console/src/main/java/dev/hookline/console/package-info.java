@@ -1,4 +1,7 @@
-/** The web page and its read-only API. The page itself is in resources/web of metrics/reports. */
+/**
+ * The web page and its read-only API. The page itself is in resources/web of
+ * delivery-metrics/reports.
+ */
 @NullMarked
 package dev.hookline.console;
 

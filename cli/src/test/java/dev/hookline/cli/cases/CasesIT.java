@@ -26,8 +26,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks every {@link Case} of this module and of metrics/facts through the views. All share one
- * database, and each has its own organisation.
+ * Checks every {@link Case} of this module and of delivery-metrics/facts through the views. All
+ * share one database, and each has its own organisation.
  */
 @Tag("core")
 class CasesIT {
@@ -52,7 +52,7 @@ class CasesIT {
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
     try (Stream<Path> providers = Files.walk(ROOT.resolve("cli/src/test/resources/cases"));
         Stream<Path> delivery =
-            Files.walk(ROOT.resolve("metrics/facts/src/test/resources/cases"))) {
+            Files.walk(ROOT.resolve("delivery-metrics/facts/src/test/resources/cases"))) {
       for (Path file :
           Stream.concat(providers, delivery).filter(Files::isRegularFile).sorted().toList()) {
         Case testCase = Case.read(file, "case-" + CASES.size());

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code where} prints. SearchIT in metrics/reports tests what the search finds. */
+/** What {@code where} prints. SearchIT in delivery-metrics/reports tests what the search finds. */
 class WhereCommandIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);

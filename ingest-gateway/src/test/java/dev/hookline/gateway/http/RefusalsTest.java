@@ -142,7 +142,8 @@ class RefusalsTest {
   void theWebPageAndTheDocsExplainEveryReason() throws IOException {
     Path root = Path.of(System.getProperty("hookline.root"));
     String page =
-        Files.readString(root.resolve("metrics/reports/src/main/resources/web/refusals.js"));
+        Files.readString(
+            root.resolve("delivery-metrics/reports/src/main/resources/web/refusals.js"));
     String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
 
     // Another method than POST is no delivery.

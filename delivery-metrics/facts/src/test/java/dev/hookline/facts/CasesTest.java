@@ -20,7 +20,8 @@ class CasesTest {
     try (Stream<Path> files =
         Files.list(
             Path.of(
-                System.getProperty("hookline.root"), "metrics/facts/src/test/resources/cases"))) {
+                System.getProperty("hookline.root"),
+                "delivery-metrics/facts/src/test/resources/cases"))) {
       return files
           .map(file -> file.getFileName().toString().replace(".json", ""))
           .sorted()

@@ -41,7 +41,7 @@ class RealHistoriesTest {
     Path folder =
         Path.of(
             System.getProperty("hookline.root"),
-            "metrics/facts/src/test/resources/histories",
+            "delivery-metrics/facts/src/test/resources/histories",
             name);
     Path file = folder.resolve("catalog.yaml");
     Catalog catalog = TestCatalogs.parse(Files.exists(file) ? Files.readString(file) : "");

@@ -8,15 +8,17 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>findings</artifactId>
-  <description>Finds what changed, since when, and whether it is more than noise.</description>
+  <artifactId>alerts</artifactId>
+  <description>Alert rules: validates and runs their SQL, and turns the rows into messages.</description>
 
   <properties>
-    <hookline.layer>${layer.metrics}</hookline.layer>
+    <hookline.layer>${layer.operations}</hookline.layer>
   </properties>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
   </dependencies>
-
 </project>

@@ -2,29 +2,19 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>dev.hookline</groupId>
-    <artifactId>hookline</artifactId>
+    <groupId>dev.hookline.metrics</groupId>
+    <artifactId>delivery-metrics</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>fact-store</artifactId>
-  <description>Keeps the facts in ClickHouse equal to what the objects give.</description>
-
-  <properties>
-    <hookline.layer>${layer.metrics}</hookline.layer>
-    <test.reruns>0</test.reruns>
-  </properties>
+  <artifactId>metrics-schema</artifactId>
+  <description>The tables and views of the delivery metrics.</description>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
-
 </project>

@@ -2,18 +2,13 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>dev.hookline</groupId>
-    <artifactId>hookline</artifactId>
+    <groupId>dev.hookline.metrics</groupId>
+    <artifactId>delivery-metrics</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>facts</artifactId>
   <description>The delivery rules: a pure function from objects and a catalog to facts.</description>
-
-  <properties>
-    <hookline.layer>${layer.metrics}</hookline.layer>
-  </properties>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId></dependency>

@@ -2,17 +2,15 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent>
-    <groupId>dev.hookline</groupId>
-    <artifactId>hookline</artifactId>
+    <groupId>dev.hookline.metrics</groupId>
+    <artifactId>delivery-metrics</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>reports</artifactId>
   <description>Panels, search, timelines and setup as data, and the web files that draw them: the console serves these files, and the HTML report inlines them.</description>
 
   <properties>
-    <hookline.layer>${layer.metrics}</hookline.layer>
     <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
     <test.reruns>0</test.reruns>
   </properties>
@@ -20,8 +18,8 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>findings</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
