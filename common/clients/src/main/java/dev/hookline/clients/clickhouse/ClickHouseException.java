@@ -5,6 +5,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Http;
 import java.net.URI;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -13,17 +14,27 @@ public final class ClickHouseException extends HooklineException {
 
   private static final long serialVersionUID = 1L;
 
+  /** The user lacks a privilege. The codes are those of ClickHouse's {@code ErrorCodes.cpp}. */
+  public static final int ACCESS_DENIED = 497;
+
+  /** The statement names a table or view that does not exist. */
+  public static final int UNKNOWN_TABLE = 60;
+
   /** UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
-  private static final Pattern AUTHENTICATION_FAILED =
-      Pattern.compile("Code: (192|193|194|516)\\b");
+  private static final Set<Integer> AUTHENTICATION_FAILED = Set.of(192, 193, 194, 516);
+
+  private static final Pattern CODE = Pattern.compile("\\bCode: (\\d{1,9})\\b");
 
   private static final Set<Integer> PROXY_STATUSES = Set.of(413, 414, 502, 503, 504);
 
   private final boolean rejected;
+  private final int code;
 
-  private ClickHouseException(String message, boolean rejected, @Nullable Throwable cause) {
+  private ClickHouseException(
+      String message, boolean rejected, int code, @Nullable Throwable cause) {
     super(ExitCode.ERROR, message, cause);
     this.rejected = rejected;
+    this.code = code;
   }
 
   /** Reports a response with an error status, whose body starts with {@code error}. */
@@ -36,21 +47,28 @@ public final class ClickHouseException extends HooklineException {
               .formatted(url, response.status()),
           null);
     }
-    if (AUTHENTICATION_FAILED.matcher(error).lookingAt()) {
+    Matcher found = CODE.matcher(error);
+    int code = found.find() ? Integer.parseInt(found.group(1)) : 0;
+    if (AUTHENTICATION_FAILED.contains(code)) {
       return unavailable(
           "ClickHouse at %s: authentication failed for user %s: %s".formatted(url, user, error),
           null);
     }
-    return new ClickHouseException("ClickHouse rejected the query: " + error, true, null);
+    return new ClickHouseException("ClickHouse rejected the query: " + error, true, code, null);
   }
 
   /** Reports any other reason why there is no result. */
   static ClickHouseException unavailable(String message, @Nullable Throwable cause) {
-    return new ClickHouseException(message, false, cause);
+    return new ClickHouseException(message, false, 0, cause);
   }
 
   /** Returns true if the server authenticated the user and then rejected the statement. */
   public boolean isRejected() {
     return rejected;
+  }
+
+  /** Returns the error code with which the server rejected the statement, or else 0. */
+  public int code() {
+    return code;
   }
 }
