@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Tells the user whether the metrics show a change of objects or of a catalog. */
-final class FactsWait {
+public final class FactsWait {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -25,7 +25,7 @@ final class FactsWait {
    *
    * @param org the organisation that has changed, or {@link FactProgress#ALL}
    */
-  static void run(Installation installation, Terminal terminal, String org) {
+  public static void run(Installation installation, Terminal terminal, String org) {
     await(installation, terminal, org, TIMEOUT);
   }
 

@@ -4,9 +4,9 @@ import static dev.hookline.cli.CliContext.COMMAND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.FindingsCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.metrics.cli.FindingsCommand;
 import dev.hookline.reports.api.FindingsAnswer;
 import java.net.URI;
 import java.util.List;

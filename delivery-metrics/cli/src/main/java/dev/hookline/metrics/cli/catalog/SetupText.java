@@ -1,4 +1,4 @@
-package dev.hookline.cli.catalog;
+package dev.hookline.metrics.cli.catalog;
 
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ControlCharacters;

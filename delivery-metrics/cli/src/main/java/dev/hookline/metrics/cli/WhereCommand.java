@@ -1,9 +1,10 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;

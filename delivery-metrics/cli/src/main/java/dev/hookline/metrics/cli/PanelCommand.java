@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static dev.hookline.importer.Payloads.object;
 
@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.reports.panel.Cell;

@@ -1,5 +1,5 @@
 /** The catalog: an organisation's deployments, incidents, services, people and teams. */
 @NullMarked
-package dev.hookline.cli.catalog;
+package dev.hookline.metrics.cli.catalog;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.hookline.cli.catalog;
+package dev.hookline.metrics.cli.catalog;
 
 import dev.hookline.config.NearestName;
 import dev.hookline.facts.catalog.Catalog;

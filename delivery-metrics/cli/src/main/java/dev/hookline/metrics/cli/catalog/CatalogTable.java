@@ -1,4 +1,4 @@
-package dev.hookline.cli.catalog;
+package dev.hookline.metrics.cli.catalog;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

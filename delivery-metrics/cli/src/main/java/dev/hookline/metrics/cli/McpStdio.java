@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import io.modelcontextprotocol.json.McpJsonMapper;
 import io.modelcontextprotocol.json.TypeRef;

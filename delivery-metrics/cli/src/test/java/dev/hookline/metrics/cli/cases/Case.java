@@ -1,4 +1,4 @@
-package dev.hookline.cli.cases;
+package dev.hookline.metrics.cli.cases;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,10 +1,11 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static dev.hookline.cli.CliContext.COMMAND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;

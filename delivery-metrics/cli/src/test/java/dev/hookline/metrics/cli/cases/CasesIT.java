@@ -1,4 +1,4 @@
-package dev.hookline.cli.cases;
+package dev.hookline.metrics.cli.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,7 +50,8 @@ class CasesIT {
     analyst = database.analyst();
     EventLoader rows = new EventLoader();
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
-    try (Stream<Path> providers = Files.walk(ROOT.resolve("cli/src/test/resources/cases"));
+    try (Stream<Path> providers =
+            Files.walk(ROOT.resolve("delivery-metrics/cli/src/test/resources/cases"));
         Stream<Path> delivery =
             Files.walk(ROOT.resolve("delivery-metrics/facts/src/test/resources/cases"))) {
       for (Path file :

@@ -1,5 +1,6 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
+import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;

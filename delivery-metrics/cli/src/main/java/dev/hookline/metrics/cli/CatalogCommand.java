@@ -1,10 +1,9 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.catalog.CatalogCheck;
-import dev.hookline.cli.catalog.CatalogTable;
-import dev.hookline.cli.catalog.SetupText;
+import dev.hookline.cli.command.FactsWait;
+import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -12,6 +11,9 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.CatalogDefaults;
 import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.metrics.cli.catalog.CatalogCheck;
+import dev.hookline.metrics.cli.catalog.CatalogTable;
+import dev.hookline.metrics.cli.catalog.SetupText;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
