@@ -1,18 +1,21 @@
 package dev.hookline.cli;
 
+import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * Adds commands to {@code hookline}. The launcher puts the plugins of standalone and the simulator
- * on the class path, where {@link ServiceLoader} finds them. The production image has none.
+ * Adds commands to {@code hookline}. {@link ServiceLoader} finds the plugins: that of the pipeline,
+ * those of the local stack and the simulator, which the production image lacks, and that of an
+ * application.
  */
 public interface CliPlugin {
 
-  /** Returns picocli commands, each with a constructor that takes a {@link CliContext}. */
-  List<Class<?>> commands();
+  /** Returns picocli commands by their heading in the help. {@link CommandFactory} creates them. */
+  Map<CommandGroup, List<Class<?>>> commands();
 
   /** Returns the installation that this plugin runs on this machine, if it is up. */
   default Optional<LocalInstallation> localInstallation(CliContext context) {

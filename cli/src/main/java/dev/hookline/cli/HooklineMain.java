@@ -14,8 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -25,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The {@code hookline} command: runs a subcommand and maps its result to an exit code. */
 @Command(
     name = "hookline",
-    description = "Webhooks counted exactly once in ClickHouse, with delivery metrics on top.",
+    description = "Webhooks counted exactly once in ClickHouse.",
     footer = {
       "",
       "'hookline help COMMAND' shows the options of a command.",
@@ -37,6 +40,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class HooklineMain {
+  /** The commands that the launcher runs itself in a checkout, separated by commas. */
+  private static final String LAUNCHER_COMMANDS = System.getProperty("hookline.checkout", "");
 
   @Option(
       names = "--verbose",
@@ -58,10 +63,20 @@ public final class HooklineMain {
 
   private int execute(CliContext context, String... arguments) {
     CommandLine line = new CommandLine(this, new CommandFactory(context));
-    CommandFactory.COMMANDS.forEach(line::addSubcommand);
-    CliPlugin.all().forEach(plugin -> plugin.commands().forEach(line::addSubcommand));
+    Map<String, CommandGroup> groups = new TreeMap<>();
+    for (CliPlugin plugin : CliPlugin.all()) {
+      plugin
+          .commands()
+          .forEach(
+              (group, types) ->
+                  types.forEach(
+                      type -> {
+                        line.addSubcommand(type);
+                        groups.put(type.getAnnotation(Command.class).name(), group);
+                      }));
+    }
     ConnectSenderCommand.addAll(line.getSubcommands().get("connect"), context);
-    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, CommandGroups::render);
+    line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
     line.setParameterExceptionHandler(
@@ -85,6 +100,21 @@ public final class HooklineMain {
     return line.execute(words.toArray(String[]::new));
   }
 
+  private static String listCommands(Help help, Map<String, CommandGroup> groups) {
+    StringBuilder text = new StringBuilder();
+    for (CommandGroup group : CommandGroup.values()) {
+      text.append("\n" + group.heading + ":\n");
+      for (String name : groups.keySet()) {
+        if (groups.get(name) == group) {
+          text.append("  %-10s  %s".formatted(name, help.subcommands().get(name).description()));
+        }
+      }
+    }
+    return LAUNCHER_COMMANDS.isEmpty()
+        ? text.toString()
+        : text + "\nIn a checkout also: " + LAUNCHER_COMMANDS + " (see CONTRIBUTING.md).\n";
+  }
+
   /** Suggests the nearest command for an unknown one. */
   private static String describe(ParameterException failure) {
     CommandLine line = failure.getCommandLine();
@@ -95,7 +125,7 @@ public final class HooklineMain {
     }
     List<String> known = new ArrayList<>(line.getSubcommands().keySet());
     if (line.getParent() == null) {
-      Collections.addAll(known, ("help, " + CommandGroups.OF_LAUNCHER).split(", ", 0));
+      Collections.addAll(known, ("help, " + LAUNCHER_COMMANDS).split(", ", 0));
     }
     String name = unmatched.getUnmatched().get(0);
     String hint = NearestName.ofTypo(name, known).map("; did you mean %s?"::formatted).orElse("");

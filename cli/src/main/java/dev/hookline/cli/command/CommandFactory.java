@@ -1,10 +1,8 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.connect.ConnectCommand;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
@@ -13,26 +11,6 @@ import picocli.CommandLine.IFactory;
  * other command through its constructor.
  */
 public final class CommandFactory implements IFactory {
-
-  /** The commands of every installation. Plugins add more. */
-  public static final List<Class<?>> COMMANDS =
-      List.of(
-          StatusCommand.class,
-          ConnectCommand.class,
-          ImportCommand.class,
-          ReconcileCommand.class,
-          QueryCommand.class,
-          TableCommand.class,
-          AuditCommand.class,
-          BackupCommand.class,
-          RebuildCommand.class,
-          RecoverCommand.class,
-          EraseCommand.class,
-          RejectsCommand.class,
-          AlertsCommand.class,
-          OutboxCommand.class,
-          MigrateCommand.class,
-          CompletionCommand.class);
 
   private final IFactory defaultFactory = CommandLine.defaultFactory();
   private final CliContext context;

@@ -1,19 +1,24 @@
 package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.CommandGroup;
 import java.util.List;
+import java.util.Map;
 
 /** Adds the commands of the delivery metrics to {@code hookline}. */
 public final class MetricsCliPlugin implements CliPlugin {
   @Override
-  public List<Class<?>> commands() {
-    return List.of(
-        CatalogCommand.class,
-        FindingsCommand.class,
-        WhereCommand.class,
-        PanelCommand.class,
-        ExplainCommand.class,
-        ReportCommand.class,
-        McpCommand.class);
+  public Map<CommandGroup, List<Class<?>>> commands() {
+    return Map.of(
+        CommandGroup.INGEST,
+        List.of(CatalogCommand.class),
+        CommandGroup.ASK,
+        List.of(
+            FindingsCommand.class,
+            WhereCommand.class,
+            PanelCommand.class,
+            ExplainCommand.class,
+            ReportCommand.class,
+            McpCommand.class));
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.standalone.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.CommandGroup;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
@@ -9,16 +10,21 @@ import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Adds the commands that run Hookline on one machine, and points all others to that machine. */
 public final class StandalonePlugin implements CliPlugin {
 
-  public StandalonePlugin() {}
-
   @Override
-  public List<Class<?>> commands() {
-    return List.of(UpCommand.class, DownCommand.class, LogsCommand.class, ServiceCommand.class);
+  public Map<CommandGroup, List<Class<?>>> commands() {
+    return Map.of(
+        CommandGroup.RUN,
+        List.of(UpCommand.class, DownCommand.class),
+        CommandGroup.CHECK,
+        List.of(LogsCommand.class),
+        CommandGroup.SET_UP,
+        List.of(ServiceCommand.class));
   }
 
   @Override

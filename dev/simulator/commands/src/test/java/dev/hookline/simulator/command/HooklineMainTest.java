@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.cli.installation.Installations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,9 +41,9 @@ class HooklineMainTest {
 
     assertThat(help).contains("Start and stop:\n  demo  ");
     assertThat(
-            Stream.concat(
-                CommandFactory.COMMANDS.stream(),
-                CliPlugin.all().stream().flatMap(plugin -> plugin.commands().stream())))
+            CliPlugin.all().stream()
+                .flatMap(plugin -> plugin.commands().values().stream())
+                .flatMap(List::stream))
         .map(type -> type.getAnnotation(Command.class))
         .allSatisfy(
             command ->
@@ -66,7 +64,7 @@ class HooklineMainTest {
   @ParameterizedTest
   @CsvSource({
     "stauts --json, status",
-    "help fndings, findings",
+    "help rejcts, rejects",
     "hlep, help",
     "connect githb acme, github",
     "connect strpe --help, stripe"
@@ -87,9 +85,7 @@ class HooklineMainTest {
   @Test
   void everyCommandHasHelp() {
     for (String command :
-        List.of(
-            "up", "down", "status", "send", "panel", "explain", "catalog", "query", "migrate",
-            "logs")) {
+        List.of("up", "down", "status", "send", "audit", "table", "query", "migrate", "logs")) {
       CommandRun run = CommandRun.of(home, command, "--help");
       assertThat(run.exitCode()).as(command).isZero();
       assertThat(run.out()).as(command).contains("Usage: hookline " + command);

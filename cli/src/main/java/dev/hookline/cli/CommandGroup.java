@@ -1,0 +1,17 @@
+package dev.hookline.cli;
+
+/** The headings under which the help lists the commands, in its order. */
+public enum CommandGroup {
+  RUN("Start and stop"),
+  INGEST("Bring data in"),
+  ASK("Ask"),
+  CHECK("Check"),
+  MAINTAIN("Maintain"),
+  SET_UP("Set up this machine");
+
+  final String heading;
+
+  CommandGroup(String heading) {
+    this.heading = heading;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.CommandGroup;
+import dev.hookline.cli.connect.ConnectCommand;
+import java.util.List;
+import java.util.Map;
+
+/** Lists the commands that every installation has. */
+public final class PipelineCommands implements CliPlugin {
+  @Override
+  public Map<CommandGroup, List<Class<?>>> commands() {
+    return Map.of(
+        CommandGroup.RUN,
+        List.of(StatusCommand.class),
+        CommandGroup.INGEST,
+        List.of(
+            ConnectCommand.class, ImportCommand.class, ReconcileCommand.class, TableCommand.class),
+        CommandGroup.ASK,
+        List.of(QueryCommand.class),
+        CommandGroup.CHECK,
+        List.of(AuditCommand.class, RejectsCommand.class, AlertsCommand.class, OutboxCommand.class),
+        CommandGroup.MAINTAIN,
+        List.of(
+            BackupCommand.class,
+            RecoverCommand.class,
+            RebuildCommand.class,
+            EraseCommand.class,
+            MigrateCommand.class),
+        CommandGroup.SET_UP,
+        List.of(CompletionCommand.class));
+  }
+}
