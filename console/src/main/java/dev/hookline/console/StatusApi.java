@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the status at most once a second, and adds rates for the page. Thread-safe. */
@@ -70,7 +69,7 @@ final class StatusApi {
    * Returns the body of {@code /api/pipeline}. Of the gateway's settings, it has only the refusals,
    * and whether they are rejected. An error may quote a payload, so it is hidden with people.
    *
-   * @param org whose facts count; empty for all organisations
+   * @param org for which the application's progress counts; empty for all organisations
    */
   Map<String, Object> pipeline(String org, PeopleVisibility people) {
     Status status = status();
@@ -87,18 +86,15 @@ final class StatusApi {
         "settingsRejected", status.gatewaySettings().hasNonNull("rejected"),
         "problems",
             people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),
-        "figures", status.figures(),
+        "figures", status.figuresByLabel(),
         "viewWarnings", status.viewWarnings(),
-        "texts",
-            status.figures().keySet().stream()
-                .collect(Collectors.toMap(Figure::label, status::text)));
+        "texts", status.textsByLabel());
   }
 
   private static List<String> staleDataWarnings(
       Status status, String org, PeopleVisibility people) {
     boolean withErrors = people == PeopleVisibility.VISIBLE;
-    List<String> warnings = new ArrayList<>();
-    status.facts().ifPresent(facts -> warnings.addAll(facts.of(org).warnings(withErrors)));
+    List<String> warnings = new ArrayList<>(status.application().warnings(org, withErrors));
     // The task's own text is not shown, because it may quote a payload.
     if (status.workerTasks().findValuesAsText("detail").stream()
         .anyMatch(detail -> detail.contains("the typed table "))) {

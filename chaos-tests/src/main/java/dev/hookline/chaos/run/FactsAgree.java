@@ -4,7 +4,7 @@ import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.factstore.FactStore;
 import java.time.Duration;
 import java.time.Instant;

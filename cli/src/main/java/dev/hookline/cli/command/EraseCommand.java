@@ -7,7 +7,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.Remainders;

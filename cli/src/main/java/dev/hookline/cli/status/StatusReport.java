@@ -6,13 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.importer.reconcile.HookCompleteness;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -113,7 +111,12 @@ public record StatusReport(
     lines.add(
         "data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
-    status.facts().ifPresent(facts -> lines.add("facts       " + factsLine(facts)));
+    if (status.isUp(Component.CLICKHOUSE)) {
+      status
+          .application()
+          .statusRows()
+          .forEach((name, text) -> lines.add("%-11s %s".formatted(name, text)));
+    }
     Map<String, List<String>> tasksByState = new TreeMap<>();
     status
         .workerTasks()
@@ -137,18 +140,6 @@ public record StatusReport(
     return state.equals("running")
         ? names.size() + " running"
         : state + ": " + String.join(", ", names);
-  }
-
-  private String factsLine(FactProgress.Reading facts) {
-    if (!facts.hasFacts()) {
-      return "none yet; the worker's task 'facts' computes them";
-    }
-    return "current until %s, %s ago"
-            .formatted(
-                facts.currentAt().truncatedTo(ChronoUnit.SECONDS),
-                status.text(Figure.FACTS_AGE_SECONDS))
-        + (facts.behind().isEmpty() ? "" : "; organisations behind: " + facts.behind().size())
-        + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes());
   }
 
   private void addOrganisations(List<String> lines, boolean all) {
@@ -198,31 +189,12 @@ public record StatusReport(
     result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
     result.put("lag_seconds", status.figures().get(Figure.LAG_SECONDS));
     result.put("last_checkpoint_age_seconds", status.figures().get(Figure.CHECKPOINT_AGE_SECONDS));
-    result.put(
-        "facts_current_at",
-        status
-            .facts()
-            .filter(FactProgress.Reading::hasFacts)
-            .map(facts -> facts.currentAt().toString())
-            .orElse(null));
-    ObjectNode behind = result.putObject("facts_behind");
-    status.facts().ifPresent(facts -> addBehind(facts, behind));
-    result.set(
-        "failed_scopes",
-        json.valueToTree(status.facts().map(FactProgress.Reading::failures).orElse(List.of())));
+    status.application().addFields(result);
     result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
     organisations.hooks().stream()
         .map(HookCompleteness::json)
         .forEach(result.putArray("completeness")::add);
     result.set("problems", json.valueToTree(status.problems()));
     return result;
-  }
-
-  /** Adds until when the facts of each organisation that is behind are current; null if never. */
-  private static void addBehind(FactProgress.Reading facts, ObjectNode json) {
-    for (String org : facts.behind()) {
-      FactProgress.Reading reading = facts.of(org);
-      json.put(org, reading.hasFacts() ? reading.currentAt().toString() : null);
-    }
   }
 }

@@ -3,15 +3,8 @@ package dev.hookline.factstore;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Tells a reader whether it saw only whole updates, as an update is not atomic across tables. Call
@@ -19,8 +12,6 @@ import java.util.regex.Pattern;
  * client is enough.
  */
 public record FactReads(ClickHouseClient clickHouse) {
-
-  private static final Pattern WORD = Pattern.compile("\\w+");
 
   /** Every mark of a scope has a higher version than the one before. */
   private static final String MARKS =
@@ -37,38 +28,6 @@ public record FactReads(ClickHouseClient clickHouse) {
 
   private static final String CHECKSUM =
       "SELECT sum(bitXor(row_id, version)) AS of_table FROM %s FINAL WHERE org = {org:String}";
-
-  private static final Sql VIEWS =
-      Sql.of(
-          """
-          SELECT name, as_select FROM system.tables
-          WHERE engine = 'View' AND lower(database) NOT IN ('system', 'information_schema')""");
-
-  private record View(String name, String asSelect) {}
-
-  /** Returns whether a query names a table of facts, itself or through any views. */
-  public boolean readsFacts(String sql) {
-    Set<String> words = wordsOf(sql);
-    return FactTable.ALL.stream().map(FactTable::name).anyMatch(words::contains);
-  }
-
-  /** Returns the words of a query and of all views below it. They include its tables. */
-  public Set<String> wordsOf(String sql) {
-    Set<String> words = new HashSet<>();
-    Map<String, String> views = new HashMap<>();
-    clickHouse.forEach(
-        VIEWS, View.class, view -> views.merge(view.name(), view.asSelect() + " ", String::concat));
-    Deque<String> queries = new ArrayDeque<>();
-    queries.add(sql);
-    while (!queries.isEmpty()) {
-      for (String word : WORD.matcher(queries.remove()).results().map(m -> m.group()).toList()) {
-        if (words.add(word) && views.containsKey(word)) {
-          queries.add(views.get(word));
-        }
-      }
-    }
-    return words;
-  }
 
   /** Returns the value for {@link #isConsistent}, or empty while an update is under way. */
   public OptionalLong begin(String org) {

@@ -3,10 +3,12 @@ package dev.hookline.factstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.clients.progress.UpdateInProgressException;
 import dev.hookline.model.Tag;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -216,12 +218,15 @@ class FactStoreFaultsIT extends FactStoreFixture {
   }
 
   @Test
-  void aQueryReadsFactsThroughAnyView() {
-    run("CREATE VIEW mine AS SELECT title FROM v_issues WHERE org = {org:String}");
-    FactReads reads = new FactReads(writer);
+  void onlyAQueryOfTheFactsIsRepeatedAfterAnUpdate() {
+    MetricsProgress progress = new MetricsProgress();
+    Runnable ofFacts = progress.beginQuery(writer, "acme", Set.of("mine", "fact_issues"));
+    Runnable ofEvents = progress.beginQuery(writer, "acme", Set.of("normalized_events"));
+    insert(issue(1, 7, "second"));
+    store.update();
 
-    assertThat(reads.readsFacts("SELECT * FROM mine(org = 'acme')")).isTrue();
-    assertThat(reads.readsFacts("SELECT * FROM v_events")).isFalse();
+    assertThatThrownBy(ofFacts::run).isInstanceOf(UpdateInProgressException.class);
+    ofEvents.run();
   }
 
   @Test

@@ -7,7 +7,8 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.factstore.FactReads;
+import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.clients.progress.UpdateInProgressException;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -73,8 +73,7 @@ public final class RuleQuery {
   private final Rule rule;
   private final MessageFactory factory;
   private final ClickHouseClient clickhouse;
-  private final FactReads facts;
-  private final boolean readsFacts;
+  private final ApplicationProgress application = ApplicationProgress.load();
   private final Set<String> words;
   private final Map<String, String> types = new LinkedHashMap<>();
 
@@ -114,9 +113,7 @@ public final class RuleQuery {
       requireType(column, "Array", "Array", "[...] AS " + column);
     }
     factory.validate(types.keySet());
-    facts = new FactReads(clickhouse);
-    readsFacts = facts.readsFacts(rule.sql());
-    words = facts.wordsOf(rule.sql());
+    words = QueryWords.of(rule.sql(), clickhouse);
   }
 
   /**
@@ -164,7 +161,7 @@ public final class RuleQuery {
    * that it has emitted before.
    *
    * @param batches if it throws, the same messages are emitted again by the next call
-   * @throws FactsChangingException if every attempt saw a partial update of the facts
+   * @throws UpdateInProgressException if every attempt saw a part of an application's update
    */
   public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
     Map<String, Long> range =
@@ -227,37 +224,29 @@ public final class RuleQuery {
     return types.containsKey(column) ? column : "toUInt8(0)";
   }
 
-  /**
-   * Like {@link #readRows}, but retries if the query may have seen a partial update of the facts.
-   */
+  /** Like {@link #readRows}, but retries if the query may have seen a part of an update. */
   private Map<Long, Long> readConsistently(Sql sql, String org, Consumer<List<Message>> batches) {
-    if (!readsFacts) {
-      return readRows(sql, org, batches);
-    }
-    for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
-      OptionalLong begin = facts.begin(org);
-      if (begin.isPresent()) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        Runnable check = application.beginQuery(clickhouse, org, words);
         // The query sorts, so it has read all its tables before it returns the first row.
-        AtomicBoolean checked = new AtomicBoolean();
-        AtomicBoolean consistent = new AtomicBoolean(true);
-
-        Consumer<List<Message>> ifConsistent =
+        AtomicBoolean isChecked = new AtomicBoolean();
+        return readRows(
+            sql,
+            org,
             batch -> {
-              if (!checked.getAndSet(true)) {
-                consistent.set(facts.isConsistent(org, begin.getAsLong()));
+              if (!isChecked.getAndSet(true)) {
+                check.run();
               }
-              if (consistent.get()) {
-                batches.accept(batch);
-              }
-            };
-        Map<Long, Long> sums = readRows(sql, org, ifConsistent);
-        if (consistent.get()) {
-          return sums;
+              batches.accept(batch);
+            });
+      } catch (UpdateInProgressException e) {
+        if (attempt == MAX_READ_ATTEMPTS) {
+          throw e;
         }
+        Sleeper.SYSTEM.sleepOrFail(READ_BACKOFF);
       }
-      Sleeper.SYSTEM.sleepOrFail(READ_BACKOFF);
     }
-    throw new FactsChangingException(org);
   }
 
   /**

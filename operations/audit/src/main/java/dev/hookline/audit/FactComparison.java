@@ -5,7 +5,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.FactStore.Mismatch;
 import dev.hookline.factstore.Scope;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;

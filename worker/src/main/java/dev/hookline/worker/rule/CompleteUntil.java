@@ -5,8 +5,8 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.worker.WorkerConfig;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds a recent time up to which every accepted event of an organisation is in the views. It
  * follows a marker through the pipeline: the outbox holds no event, the job has caught up with
- * Kafka, and the organisation's facts include what the job wrote. Not thread-safe.
+ * Kafka, and the application, if there is one, has processed what the job wrote. Not thread-safe.
  */
 final class CompleteUntil implements AutoCloseable {
 
@@ -32,14 +32,15 @@ final class CompleteUntil implements AutoCloseable {
 
   private final WorkerConfig config;
   private final Outbox outbox;
-  private final FactProgress facts;
+  private final ClickHouseClient clickHouse;
+  private final ApplicationProgress application = ApplicationProgress.load();
 
-  /** The markers that have passed the job, and wait for some organisation's facts. Newest first. */
+  /** The markers that have passed the job, and wait for the application. Newest first. */
   private final Deque<Marker> written = new ArrayDeque<>();
 
   private final Map<String, Instant> lastComplete = new HashMap<>();
   private @Nullable WebhookLog log;
-  private FactProgress.@Nullable Reading progress;
+  private ApplicationProgress.Snapshot progress = ApplicationProgress.Snapshot.NONE;
 
   /** The marker that has not passed the job yet. */
   private @Nullable Marker marker;
@@ -50,7 +51,7 @@ final class CompleteUntil implements AutoCloseable {
     final Instant at = Instant.now();
     @Nullable CatchUp catchUp;
     @Nullable Instant writtenAt;
-    boolean hasReachedAnyFacts;
+    boolean isProcessedAnywhere;
 
     boolean isStale() {
       return at.plus(MAX_MARKER_AGE).isBefore(Instant.now());
@@ -60,37 +61,40 @@ final class CompleteUntil implements AutoCloseable {
   CompleteUntil(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
     this.config = config;
     this.outbox = outbox;
-    this.facts = new FactProgress(clickHouse);
+    this.clickHouse = clickHouse;
   }
 
-  /** Advances the markers. A new marker starts once any organisation's facts include the last. */
+  /** Advances the markers. A new marker starts once the last is complete for any organisation. */
   void poll() {
     // After a restore the job goes back, and has to write a marker's events again.
     written.removeIf(
-        old -> progress.includes(old.writtenAt) || old.isStale() || !old.catchUp.poll());
+        old ->
+            isProcessed(old, ApplicationProgress.ALL_ORGANISATIONS)
+                || old.isStale()
+                || !old.catchUp.poll());
     boolean needsMarker =
         marker == null
-            ? written.isEmpty() || written.getFirst().hasReachedAnyFacts
+            ? written.isEmpty() || written.getFirst().isProcessedAnywhere
             : marker.isStale();
     if (needsMarker) {
       marker = new Marker();
     }
     boolean isNewlyWritten = marker != null && isInKafka() && isWritten();
     if (isNewlyWritten || !written.isEmpty()) {
-      progress = facts.read();
+      progress = application.read(clickHouse);
     }
     if (isNewlyWritten) {
-      marker.writtenAt = progress.now();
+      marker.writtenAt = progress.readAt();
       written.addFirst(marker);
       marker = null;
     }
   }
 
-  /** Returns the time of the newest marker in an organisation's facts, once for each marker. */
+  /** Returns the time of an organisation's newest complete marker, once for each marker. */
   Optional<Instant> advance(String org) {
     for (Marker candidate : written) {
-      if (candidate.at.isAfter(last(org)) && progress.of(org).includes(candidate.writtenAt)) {
-        candidate.hasReachedAnyFacts = true;
+      if (candidate.at.isAfter(last(org)) && isProcessed(candidate, org)) {
+        candidate.isProcessedAnywhere = true;
         lastComplete.put(org, candidate.at);
         return Optional.of(candidate.at);
       }
@@ -106,7 +110,18 @@ final class CompleteUntil implements AutoCloseable {
   /** Names the step that an organisation's next marker has not passed. */
   String waitingFor(String org) {
     boolean isWritten = !written.isEmpty() && written.getFirst().at.isAfter(last(org));
-    return isWritten ? "the worker to update the facts of " + org : waitingFor;
+    return isWritten
+        ? progress.pendingWork(org, written.getFirst().writtenAt).orElse(waitingFor)
+        : waitingFor;
+  }
+
+  /** Names what the application has failed to process for an organisation, as of the last poll. */
+  Optional<String> failedWork(String org) {
+    return progress.failedWork(org);
+  }
+
+  private boolean isProcessed(Marker candidate, String org) {
+    return progress.pendingWork(org, candidate.writtenAt).isEmpty();
   }
 
   private boolean isInKafka() {

@@ -1,13 +1,13 @@
 package dev.hookline.worker.rule;
 
 import dev.hookline.alerts.DestinationConfig;
-import dev.hookline.alerts.FactsChangingException;
 import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleException;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.UpdateInProgressException;
 import dev.hookline.config.SettingException;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
@@ -42,16 +42,13 @@ public final class RuleRunner implements PeriodicTask {
   /**
    * Selects the organisations whose data is incomplete, with the reason. Only reconciliation
    * detects deliveries lost in a gateway outage. After 5 days without a run it counts as not in
-   * use. A failed scope keeps its old facts.
+   * use.
    */
   private static final String INCOMPLETE =
       """
       SELECT org, if(sum(missing) > 0, 'for the missing deliveries of ', 'for ''hookline reconcile'' to check ') || org AS reason
       FROM v_completeness WHERE checked_until > now() - INTERVAL 5 DAY
       GROUP BY org HAVING sum(missing) > 0 OR max(checked_until) < now() - INTERVAL 1 HOUR
-      UNION ALL
-      SELECT org, 'for the facts of ' || min(scope) || ', which cannot be computed, in ' || org
-      FROM fact_scopes FINAL WHERE state = 'failed' GROUP BY org
       """;
 
   private final WorkerConfig config;
@@ -200,9 +197,10 @@ public final class RuleRunner implements PeriodicTask {
             row -> reasons.put(row.path("org").asText(), row.path("reason").asText()));
         incomplete = reasons;
       }
-      return incomplete.containsKey(org)
-          ? new RuleStatus(name, "waiting", incomplete.get(org))
-          : insert(query, org, until.get());
+      return Optional.ofNullable(incomplete.get(org))
+          .or(() -> completeness.failedWork(org).map(work -> "for " + work))
+          .map(reason -> new RuleStatus(name, "waiting", reason))
+          .orElseGet(() -> insert(query, org, until.get()));
     }
 
     private RuleStatus insert(RuleQuery query, String org, Instant until) {
@@ -227,7 +225,7 @@ public final class RuleRunner implements PeriodicTask {
           last.put(org, inputs);
         }
         return running(rule);
-      } catch (FactsChangingException e) {
+      } catch (UpdateInProgressException e) {
         return new RuleStatus(rule.name(), "waiting", e.getMessage());
       } catch (RuleException e) {
         return new RuleStatus(rule.name(), "broken", e.getMessage());

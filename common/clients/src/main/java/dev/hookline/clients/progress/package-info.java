@@ -1,4 +1,4 @@
-/** Decides whether the job has caught up with Kafka. */
+/** Decides whether the job has caught up with Kafka, and an application with the job. */
 @NullMarked
 package dev.hookline.clients.progress;
 

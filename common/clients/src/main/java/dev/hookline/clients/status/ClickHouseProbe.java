@@ -4,14 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.clients.progress.ApplicationProgress;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Reads the row counts, the free disk space, the progress of the facts and the latest audit. */
-record ClickHouseProbe(ClickHouseClient clickHouse) {
+/** Reads the row counts, the free disk space, the application's progress and the latest audit. */
+record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress application) {
 
   /** The alert HooklineDiskNearlyFull has the same limit. */
   private static final double MIN_FREE_DISK_SHARE = 0.1;
@@ -57,12 +57,13 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       long diskSize) {}
 
   void readInto(Status status) {
+    status.application = application.unavailable();
     try {
       readFigures(status);
       warnOfFullDisk(status);
       RecoveryState.read(clickHouse).problem().ifPresent(status::addFault);
       new AuditProbe(clickHouse).readInto(status);
-      readFacts(status);
+      readApplication(status);
       warnOfUnauthorizedSources(status);
       warnOfFailedRefreshes(status);
       status.set(Component.CLICKHOUSE, Health.UP);
@@ -128,14 +129,11 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     }
   }
 
-  private void readFacts(Status status) {
-    FactProgress.Reading facts = new FactProgress(clickHouse).read();
-    status.facts = facts;
-    if (facts.hasFacts()) {
-      status.set(Figure.FACTS_AGE_SECONDS, facts.age());
-    }
-    status.set(Figure.FAILED_SCOPES, facts.failedScopes());
-    status.warnings.addAll(facts.warnings(/* withErrors= */ true));
+  private void readApplication(Status status) {
+    status.application = application.read(clickHouse);
+    status.applicationFigures = status.application.figures();
+    status.warnings.addAll(
+        status.application.warnings(ApplicationProgress.ALL_ORGANISATIONS, /* withErrors= */ true));
   }
 
   private void readFigures(Status status) {

@@ -10,8 +10,7 @@ import static dev.hookline.clients.status.Component.WORKER;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.progress.FactProgress;
-import java.time.Duration;
+import dev.hookline.clients.progress.ApplicationProgress;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -40,9 +39,6 @@ public record Completeness(String level, String title, String reason, @Nullable 
   /** Twice the maximum of the worker's audit.interval. */
   private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
-  /** Applies while the worker does not respond. It may only be restarting. */
-  private static final Duration MAX_UNATTENDED_FACTS_AGE = Duration.ofSeconds(20);
-
   /** The job reads this many records in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
 
@@ -59,12 +55,12 @@ public record Completeness(String level, String title, String reason, @Nullable 
 
   /** Evaluates a status for all organisations. */
   public static Completeness of(Status status) {
-    return of(status, FactProgress.ALL);
+    return of(status, ApplicationProgress.ALL_ORGANISATIONS);
   }
 
   /**
    * Evaluates a status. The level is good only if an audit has passed, and the pipeline is working
-   * now. The facts of other organisations do not count.
+   * now. The application's progress in other organisations does not count.
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);
@@ -132,20 +128,18 @@ public record Completeness(String level, String title, String reason, @Nullable 
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
-    FactProgress.Reading facts = status.facts().orElseThrow().of(org);
-    if (facts.failedScopes() > 0) {
-      return bad(
-          "Some metrics are stale",
-          "The worker cannot compute some facts, and keeps their old values."
-              + " 'hookline status' names them, with the error.");
+    Optional<String> failure = status.application.failureReason(org);
+    if (failure.isPresent()) {
+      return bad("Some metrics are stale", failure.get());
     }
     if (Stream.of(GATEWAY, ADMIN, JOB).anyMatch(status::isUnknown)) {
       return UNKNOWN;
     }
+    Health worker = status.components().getOrDefault(WORKER, Health.UP);
     return lagReason(status)
-        .or(() -> factLagReason(status, facts))
+        .or(() -> status.application.lagReason(org, worker.state() == Health.State.DOWN))
         .map(reason -> warning("Data is behind", reason))
-        .orElseGet(() -> byAudit(status, facts));
+        .orElseGet(() -> byAudit(status, org));
   }
 
   static String lostEvents(Status status) {
@@ -192,21 +186,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
     return Optional.empty();
   }
 
-  private static Optional<String> factLagReason(Status status, FactProgress.Reading facts) {
-    Health worker = status.components().getOrDefault(WORKER, Health.UP);
-    boolean down = worker.state() == Health.State.DOWN;
-    if (facts.age().compareTo(down ? MAX_UNATTENDED_FACTS_AGE : FactProgress.MAX_AGE) <= 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        facts.describe()
-            + " "
-            + (down
-                ? "The worker computes them, and does not respond. Start it."
-                : FactProgress.ADVICE));
-  }
-
-  private static Completeness byAudit(Status status, FactProgress.Reading facts) {
+  private static Completeness byAudit(Status status, String org) {
     if (age(status, Figure.COMPLETE_AGE_SECONDS) > MAX_COMPLETE_AGE_SECONDS) {
       return warning(
           "No recent audit",
@@ -222,8 +202,9 @@ public record Completeness(String level, String title, String reason, @Nullable 
     }
     String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
-        "The audits found no event lost or counted twice until %s, and the job is up to date. %s"
-            .formatted(until, facts.describe());
+        "The audits found no event lost or counted twice until %s, and the job is up to date."
+            .formatted(until);
+    reason += status.application.summary(org).map(sentence -> " " + sentence).orElse("");
     String exceptions = "";
     if (count(status, Figure.REJECTED) > 0) {
       exceptions += ", " + status.text(Figure.REJECTED) + " rejected";

@@ -3,7 +3,7 @@ package dev.hookline.clients.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.clients.progress.ApplicationProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The state of an installation at one moment. {@link StatusReader} fills it. */
 public final class Status {
@@ -23,7 +22,8 @@ public final class Status {
   final List<String> warnings = new ArrayList<>();
   final List<Completeness> faults = new ArrayList<>();
   final List<String> refusalWarnings = new ArrayList<>();
-  FactProgress.@Nullable Reading facts;
+  ApplicationProgress.Snapshot application = ApplicationProgress.Snapshot.NONE;
+  Map<String, Double> applicationFigures = Map.of();
   final List<String> viewWarnings = new ArrayList<>();
   Instant completeUntil = Instant.EPOCH;
   boolean clickHouseLostFiles;
@@ -70,13 +70,31 @@ public final class Status {
     return figures;
   }
 
+  /** Returns the figures of the pipeline and of the application, sorted by label. */
+  public Map<String, Double> figuresByLabel() {
+    Map<String, Double> all = new TreeMap<>(applicationFigures);
+    figures.forEach((figure, value) -> all.put(figure.label(), value));
+    return all;
+  }
+
+  /** Returns the same figures, formatted for display. */
+  public Map<String, String> textsByLabel() {
+    Map<String, String> texts = new TreeMap<>();
+    figuresByLabel().forEach((label, value) -> texts.put(label, format(label, value)));
+    return texts;
+  }
+
   /** Formats a figure for display. */
   public String text(Figure figure) {
-    double value = figures.get(figure);
-    if (figure == Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS) {
+    return format(figure.label(), figures.get(figure));
+  }
+
+  /** A label ends with its unit, as the name of a Prometheus metric does. */
+  private static String format(String label, double value) {
+    if (label.endsWith("_timestamp_seconds")) {
       return Instant.ofEpochSecond((long) value).truncatedTo(ChronoUnit.MINUTES).toString();
     }
-    return figure.label().endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
+    return label.endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
   }
 
   /**
@@ -87,9 +105,9 @@ public final class Status {
     return jobState;
   }
 
-  /** Returns how far the facts are current; empty if ClickHouse did not respond. */
-  public Optional<FactProgress.Reading> facts() {
-    return Optional.ofNullable(facts);
+  /** Returns how far the application has processed what the job wrote. */
+  public ApplicationProgress.Snapshot application() {
+    return application;
   }
 
   /** Returns the gateway's {@code /settings}, or a missing node. */
@@ -171,9 +189,9 @@ public final class Status {
             lines.append(
                 "hookline_pipeline_up{component=\"%s\"} %s\n"
                     .formatted(component.label(), health.isUp() ? 1 : 0)));
-    figures.forEach(
-        (figure, value) ->
-            lines.append("hookline_pipeline_%s %s\n".formatted(figure.label(), value)));
+    figuresByLabel()
+        .forEach(
+            (label, value) -> lines.append("hookline_pipeline_%s %s\n".formatted(label, value)));
     return lines.toString();
   }
 }

@@ -6,6 +6,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.ApplicationProgress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public record StatusReader(
     ClickHouseClient clickHouse,
     Optional<URI> worker) {
 
+  private static final ApplicationProgress APPLICATION = ApplicationProgress.load();
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
   private static final String PENDING = "pendingRecords";
   private static final String DROPPED = "dedup_dropped_total";
@@ -43,7 +45,7 @@ public record StatusReader(
     // The job comes first and its sinks last: Flink fetches their metrics in between.
     readJob(client, status);
     new GatewayProbe(gateway, admin, kafka.map(KafkaConfig::topic)).readInto(status);
-    new ClickHouseProbe(clickHouse).readInto(status);
+    new ClickHouseProbe(clickHouse, APPLICATION).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
     // Like the topic, these are checked only for the command: the web page reads too often.
     if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {

@@ -2,11 +2,11 @@ package dev.hookline.clients.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.testsupport.junit.StubServer;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,6 @@ class CompletenessTest {
 
   @BeforeEach
   void everythingIsUp() {
-    setFacts(5);
     Stream.of(Component.values())
         .forEach(component -> status.components().put(component, Health.UP));
     status
@@ -155,40 +154,43 @@ class CompletenessTest {
   }
 
   @Test
-  void withoutTheWorkerTheFactsAreSoonBehind() {
-    setFacts(21);
-    status.components().put(Component.WORKER, Health.down("killed"));
-
-    assertThat(Completeness.of(status).reason())
-        .startsWith("The metrics are current until 2026-03-02T14:00:00Z.")
-        .endsWith("Start it.");
+  void withoutAnApplicationOnlyTheAuditsAndTheJobCount() {
+    assertThat(Completeness.of(status).reason()).endsWith("and the job is up to date.");
   }
 
-  @ParameterizedTest
-  @CsvSource({"30, All accepted events counted", "31, Data is behind"})
-  void oldFactsConcernOnlyTheirOrganisation(int ageSeconds, String title) {
-    setFacts(ageSeconds);
+  @Test
+  void theLagOfAnApplicationIsAWarningForItsOrganisation() {
+    status.application =
+        new ApplicationProgress.Snapshot() {
+          @Override
+          public Optional<String> lagReason(String org, boolean isWorkerDown) {
+            return Optional.of("Start it.").filter(text -> isWorkerDown && !org.equals("quiet"));
+          }
+        };
+    assertThat(Completeness.of(status).level()).isEqualTo("good");
 
-    assertThat(Completeness.of(status).title()).isEqualTo(title);
-    assertThat(Completeness.of(status, "busy").title()).isEqualTo(title);
+    status.components().put(Component.WORKER, Health.down("killed"));
+
+    assertThat(Completeness.of(status, "busy"))
+        .isEqualTo(new Completeness("warning", "Data is behind", "Start it.", null));
+    assertThat(Completeness.of(status).title()).isEqualTo("Data is behind");
     assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
   }
 
   @Test
-  void aFailedScopeConcernsOnlyItsOrganisation() {
-    setFacts(5, new FactProgress.Failure("busy", 1, "ci/github/7", "a bug"));
+  void aFailureOfAnApplicationConcernsOnlyItsOrganisation() {
+    status.application =
+        new ApplicationProgress.Snapshot() {
+          @Override
+          public Optional<String> failureReason(String org) {
+            return Optional.of("A bug.").filter(text -> !org.equals("quiet"));
+          }
+        };
 
+    assertThat(status.isHealthy()).isFalse();
     assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
     assertThat(Completeness.of(status, "busy").title()).isEqualTo("Some metrics are stale");
     assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
-  }
-
-  /** The facts of the organisation busy have the given age, and those of quiet are current. */
-  private void setFacts(int ageSeconds, FactProgress.Failure... failures) {
-    Instant currentAt = NOW.minusSeconds(ageSeconds);
-    status.facts =
-        new FactProgress.Reading(
-            NOW, currentAt, Map.of("busy", currentAt, "quiet", NOW), List.of(failures));
   }
 
   @Test

@@ -10,7 +10,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.reports.api.FindingsAnswer;
 import java.util.Map;

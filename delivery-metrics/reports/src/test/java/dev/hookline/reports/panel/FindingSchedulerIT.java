@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.RecoveryState;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.findings.FindingScheduler;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.schema.MigratedDatabase;

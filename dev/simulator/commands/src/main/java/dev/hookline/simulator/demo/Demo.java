@@ -14,7 +14,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.findings.FindingScheduler;
 import dev.hookline.metrics.cli.catalog.CatalogTable;
 import dev.hookline.provider.github.GitHubProvider;

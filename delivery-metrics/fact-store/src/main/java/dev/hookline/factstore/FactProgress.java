@@ -1,10 +1,11 @@
-package dev.hookline.clients.progress;
+package dev.hookline.factstore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.ApplicationProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,7 +26,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
   public static final Duration MAX_AGE = Duration.ofSeconds(30);
 
   /** Stands for all organisations, here and in the table {@code fact_progress}. */
-  public static final String ALL = "";
+  public static final String ALL = ApplicationProgress.ALL_ORGANISATIONS;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAMED_ORGANISATIONS = 5;

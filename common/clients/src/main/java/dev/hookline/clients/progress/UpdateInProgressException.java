@@ -1,0 +1,14 @@
+package dev.hookline.clients.progress;
+
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+
+/** A query may have seen only a part of an application's update, so it has to be repeated. */
+public final class UpdateInProgressException extends HooklineException {
+  private static final long serialVersionUID = 1L;
+
+  /** Creates an exception whose message says what is being updated. */
+  public UpdateInProgressException(String message) {
+    super(ExitCode.ERROR, message, null);
+  }
+}
