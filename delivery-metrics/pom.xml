@@ -18,6 +18,7 @@
     <module>fact-store</module>
     <module>findings</module>
     <module>reports</module>
+    <module>importer</module>
     <module>cli</module>
     <module>worker</module>
     <module>console</module>

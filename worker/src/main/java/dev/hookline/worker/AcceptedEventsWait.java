@@ -6,9 +6,9 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
-import dev.hookline.importer.JobWait;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.reconciler.JobWait;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package dev.hookline.worker;
 
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
-import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
+import dev.hookline.reconciler.api.ApiConfig;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.GitHubApi;
-import dev.hookline.importer.api.GiteaApi;
 import dev.hookline.importer.gitea.CommitFetcher;
+import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.importer.github.ParentFetcher;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.GitHubApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,8 +1,8 @@
 package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.importer.api.ApiException;
 import dev.hookline.outbox.OutboxException;
+import dev.hookline.reconciler.api.ApiException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,11 +11,13 @@ import dev.hookline.clients.status.Health;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.importer.EventTables;
 import dev.hookline.importer.ImportCheckpoint;
+import dev.hookline.importer.ImportTables;
 import dev.hookline.importer.Importer;
-import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.reconciler.EventTables;
+import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -53,7 +55,7 @@ class WorkerIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
+  @AutoClose private final FakeHistoryServer api = new FakeHistoryServer(Instant.now());
   private final URI address = URI.create("http://127.0.0.1:" + LoopbackPort.free());
 
   @Test
@@ -83,7 +85,7 @@ class WorkerIT {
           .contains(
               "{task=\"reconcile-acme\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
 
-      try (EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled")) {
+      try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "reconciled")) {
         await().atMost(TIMEOUT).until(() -> readiness().isUp());
         assertThat(api.hooks.requested).contains(webhooks.get(0));
         tables.lines(
@@ -141,7 +143,7 @@ class WorkerIT {
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     var shop = acme.repository("shop");
     shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
-    try (EventTables tables = new EventTables(SERVERS.clickHouse(), "scheduled")) {
+    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled")) {
       // After a webhook, an import leaves the last days to reconcile.
       Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
       tables.add(EventTables.delivery("acme", ping), Instant.now().minus(Duration.ofDays(9)));
@@ -201,7 +203,7 @@ class WorkerIT {
     String links = "SELECT DISTINCT link_method FROM v_changes WHERE counted";
     HttpServer gateway =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    try (EventTables tables = new EventTables(SERVERS.clickHouse(), database)) {
+    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), database)) {
       receiveAllButOnePush(tables);
       FactStore.updateAll(tables.writer);
       assertThat(tables.lines(links)).contains("time");
@@ -223,7 +225,7 @@ class WorkerIT {
     }
   }
 
-  private void receiveAllButOnePush(EventTables tables) {
+  private void receiveAllButOnePush(ImportTables tables) {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
     SimulatedRepository shop = acme.repository("shop");
@@ -244,7 +246,7 @@ class WorkerIT {
   }
 
   /** Does the part of the gateway and the job. */
-  private static void store(HttpExchange exchange, EventTables tables) throws IOException {
+  private static void store(HttpExchange exchange, ImportTables tables) throws IOException {
     try (exchange) {
       var headers = exchange.getRequestHeaders();
       byte[] body = exchange.getRequestBody().readAllBytes();

@@ -5,7 +5,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.hookline.cli.command;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.Progress;
@@ -12,19 +12,19 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
-import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.GitHubApi;
-import dev.hookline.importer.api.GitLabApi;
-import dev.hookline.importer.api.JiraApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
+import dev.hookline.importer.jira.JiraApi;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.GitHubApi;
+import dev.hookline.reconciler.api.GitLabApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

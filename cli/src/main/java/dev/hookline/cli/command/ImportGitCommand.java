@@ -1,6 +1,6 @@
 package dev.hookline.cli.command;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
@@ -11,11 +11,11 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.GitImport;
 import dev.hookline.importer.git.StoredHistory;
 import dev.hookline.provider.git.GitProvider;
+import dev.hookline.reconciler.GatewaySender;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

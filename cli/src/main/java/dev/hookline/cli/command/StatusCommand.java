@@ -1,6 +1,6 @@
 package dev.hookline.cli.command;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.LocalInstallation;

@@ -1,6 +1,6 @@
 package dev.hookline.cli.connect;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.ExitCode;
@@ -9,9 +9,9 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.ApiException;
-import dev.hookline.importer.api.GitHubAppApi;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitHubAppApi;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,16 +1,16 @@
 package dev.hookline.cli.connect;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.ApiException;
-import dev.hookline.importer.api.GiteaApi;
+import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.provider.gitea.GiteaProvider;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiException;
 import java.net.URI;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -2,8 +2,8 @@ package dev.hookline.cli.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.importer.api.ApiFields;
-import dev.hookline.importer.api.GitHubAppApi;
+import dev.hookline.reconciler.api.ApiFields;
+import dev.hookline.reconciler.api.GitHubAppApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

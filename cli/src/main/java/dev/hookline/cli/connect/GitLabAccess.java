@@ -1,6 +1,6 @@
 package dev.hookline.cli.connect;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
@@ -9,9 +9,9 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.ApiException;
-import dev.hookline.importer.api.GitLabApi;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitLabApi;
 import java.util.Optional;
 
 /** The access to GitLab's API that {@code hookline connect gitlab} stores for the worker. */

@@ -1,6 +1,6 @@
 package dev.hookline.cli.connect;
 
-import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.clients.JsonObjects.object;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -11,8 +11,8 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.ImportCheckpoint;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.GitHubApi;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -10,13 +10,14 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.json.FieldReader;
+import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An installation that commands can import into, with a fake GitHub. */
 abstract class ImportingInstallation extends AuditedLog {
-  final FakeApiServer api = new FakeApiServer(Instant.now());
+  final FakeHistoryServer api = new FakeHistoryServer(Instant.now());
 
   @TempDir Path home;
   HttpServer gateway;

@@ -7,9 +7,10 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
-import dev.hookline.importer.EventTables;
-import dev.hookline.importer.GatewaySender;
-import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.FakeHistoryServer;
+import dev.hookline.reconciler.EventTables;
+import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -37,7 +38,7 @@ abstract class CompletenessChecks {
 
   private final Path home;
   private final Installation target;
-  private final FakeApiServer api = new FakeApiServer(Instant.now());
+  private final FakeHistoryServer api = new FakeHistoryServer(Instant.now());
   private final Map<String, String> environment;
 
   CompletenessChecks(Path home) {

@@ -1,0 +1,29 @@
+package dev.hookline.importer;
+
+import dev.hookline.reconciler.EventKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The steps of an import from one provider.
+ *
+ * @param keys the keys of the provider's events
+ * @param now the provider's time when the plan was made
+ * @param redeliveryWindow how long after an event its webhook can be sent
+ * @param steps the steps in order
+ * @param ping sends a simple request, and throws if the provider is down
+ */
+public record ImportPlan(
+    EventKeys keys, Instant now, Duration redeliveryWindow, List<Step> steps, Runnable ping) {
+
+  /**
+   * A unit of work that can fail independently. After a kill it restarts from its beginning.
+   *
+   * @param name for people, such as {@code issues of acme/shop}
+   * @param key identifies the step between imports, even if another repository takes the name
+   * @param work emits the events
+   */
+  public record Step(String name, String key, Consumer<MissingEvents> work) {}
+}

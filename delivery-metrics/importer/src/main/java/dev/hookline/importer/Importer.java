@@ -1,0 +1,152 @@
+package dev.hookline.importer;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.factstore.StoredCatalog;
+import dev.hookline.reconciler.api.ApiException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Runs the steps of an import. It sends the events that ClickHouse lacks, so the job must first
+ * have written every accepted event.
+ *
+ * @param org the organisation in Hookline
+ * @param clickHouse reads the stored events
+ * @param gateway sends a delivery, and blocks until the gateway has accepted it
+ * @param journalFile records the finished steps; pass the same file to resume an import, or to read
+ *     only what has changed. A second file, ending in {@code .complete}, records the last complete
+ *     import
+ * @param log receives each skipped step or object
+ * @param progress receives the current step, and again after each sent event
+ */
+public record Importer(
+    String org,
+    ClickHouseClient clickHouse,
+    Consumer<OutgoingDelivery> gateway,
+    Path journalFile,
+    Consumer<String> log,
+    Consumer<String> progress) {
+
+  private static final int MAX_SKIPPED = 1_000;
+
+  /**
+   * Each import reads this much of the previous one again, because a provider may list an object
+   * late.
+   */
+  private static final Duration OVERLAP = Duration.ofHours(1);
+
+  /**
+   * The result of an import.
+   *
+   * @param sent events that were missing
+   * @param present events that were already stored
+   * @param until the cutoff time; later events were not imported
+   * @param skipped the steps and objects that failed, each with its reason, also those before a
+   *     kill; at most 1,000
+   */
+  public record Result(long sent, long present, Instant until, List<String> skipped) {}
+
+  /**
+   * Sends the missing events.
+   *
+   * @throws HooklineException if the provider or the gateway stays down
+   */
+  public Result run(ImportPlan plan) throws IOException {
+    progress.accept("reading the stored events");
+    KnownEvents known = KnownEvents.all(clickHouse, org, plan.keys());
+    ImportJournal journal = new ImportJournal(journalFile, catalog());
+    ImportJournal.Entries finished = journal.read(known.stored());
+    List<ImportPlan.Step> steps =
+        plan.steps().stream().filter(step -> !finished.steps().containsKey(step.key())).toList();
+    if (!finished.steps().isEmpty()) {
+      log.accept("continuing an import that has finished " + finished.steps().size() + " steps");
+    }
+    Instant until =
+        finished.steps().values().stream()
+            .findAny()
+            .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
+            .truncatedTo(ChronoUnit.SECONDS);
+    ImportProgress stepProgress = new ImportProgress(steps.size(), progress);
+    MissingEvents events =
+        new MissingEvents(
+            org, plan.keys(), known, until, gateway.andThen(sent -> stepProgress.countSentEvent()));
+    ImportJournal lastImport = new ImportJournal(lastImportFile(), journal.catalog());
+    Map<String, Instant> importedSteps = lastImport.read(known.stored()).steps();
+    List<String> skipped = new ArrayList<>(finished.skipped());
+
+    for (ImportPlan.Step step : steps) {
+      stepProgress.startStep(step.name());
+      int skippedBefore = skipped.size();
+      Consumer<String> skip = reason -> skip(step.name() + ": " + reason, skipped);
+      Instant importedUntil = importedSteps.get(step.key());
+      Instant changedSince = importedUntil == null ? Instant.EPOCH : importedUntil.minus(OVERLAP);
+      events.begin(new StepRun(journal.catalog(), changedSince, skip));
+      try {
+        step.work().accept(events);
+        if (events.step().isComplete()) {
+          finished.steps().put(step.key(), until);
+          finished.skipped().addAll(skipped.subList(skippedBefore, skipped.size()));
+          journal.write(finished, known.stored() + events.sent());
+        }
+      } catch (ApiException e) {
+        if (!e.isPermanent()) {
+          requireProviderUp(plan);
+        }
+        skip.accept(e.getMessage());
+      }
+    }
+    importedSteps.putAll(finished.steps());
+    lastImport.write(
+        new ImportJournal.Entries(importedSteps, List.of()), known.stored() + events.sent());
+    Files.deleteIfExists(journalFile);
+    return new Result(events.sent(), events.present(), until, skipped);
+  }
+
+  /** Ends the import if the provider is down. A repository that always fails is only skipped. */
+  private static void requireProviderUp(ImportPlan plan) {
+    try {
+      plan.ping().run();
+    } catch (ApiException e) {
+      throw HooklineException.error(e.getMessage() + "; run the same command later to continue", e);
+    }
+  }
+
+  /** Makes the next run read everything again. A full import that was killed still resumes. */
+  public void forgetLastImport() throws IOException {
+    if (Files.exists(lastImportFile())) {
+      Files.deleteIfExists(journalFile);
+      Files.delete(lastImportFile());
+    }
+  }
+
+  private Path lastImportFile() {
+    return journalFile.resolveSibling(journalFile.getFileName() + ".complete");
+  }
+
+  private void skip(String line, List<String> skipped) {
+    log.accept("skipped " + line);
+    if (skipped.size() < MAX_SKIPPED) {
+      skipped.add(line);
+    }
+  }
+
+  private Catalog catalog() {
+    try {
+      return StoredCatalog.withCurrentNames(clickHouse, org, StoredCatalog.read(clickHouse, org));
+    } catch (IllegalArgumentException e) {
+      throw HooklineException.error(
+          "the catalog of " + org + " is not valid; run 'hookline catalog apply' again", e);
+    }
+  }
+}

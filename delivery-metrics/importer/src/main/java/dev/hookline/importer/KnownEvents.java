@@ -1,0 +1,119 @@
+package dev.hookline.importer;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.EventKey;
+import dev.hookline.reconciler.EventKeyMatcher;
+import dev.hookline.reconciler.EventKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The keys of the events that an organisation has from one provider, as numbers. */
+final class KnownEvents {
+  private static final String STORED_KEYS =
+      """
+      SELECT arrayJoin(import_keys) AS key, startsWith(event_id, {imported:String}) AS imported FROM normalized_events FINAL
+      WHERE org = {org:String} AND source = {source:String}""";
+  private static final String FIRST_WEBHOOK =
+      """
+      SELECT toDateTime(min(received_at)) FROM v_events
+      WHERE org = {org:String} AND source = {source:String} AND NOT startsWith(event_id, {imported:String})
+      GROUP BY org""";
+
+  /**
+   * Even a dropped reject can be replayed until its payload expires. Rejects with the two excluded
+   * reasons already have a row.
+   */
+  private static final String REPLAYABLE_REJECTS =
+      """
+      SELECT event_type, payload FROM v_rejected_events_with_payloads
+      WHERE org = {org:String} AND source = {source:String} AND payload IS NOT NULL
+          AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')""";
+
+  private record StoredKey(long key, boolean imported) {}
+
+  private record Payload(String eventType, String payload) {}
+
+  private final EventKeyMatcher matcher = new EventKeyMatcher();
+  private final Set<Long> imported = new HashSet<>();
+  private Instant firstWebhook = Instant.MAX;
+
+  private long stored;
+
+  KnownEvents() {}
+
+  /** Reads the keys of all events. */
+  static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
+    Map<String, String> parameters =
+        Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
+    KnownEvents known = new KnownEvents();
+    clickHouse.forEach(
+        Sql.of(STORED_KEYS).bindAll(parameters),
+        StoredKey.class,
+        row -> known.addStored(row.key(), row.imported()));
+    clickHouse.forEach(
+        Sql.of(REPLAYABLE_REJECTS).bindAll(parameters),
+        Payload.class,
+        row ->
+            keys.of(row.eventType(), row.payload())
+                .forEach(key -> known.addStored(key.number(), false)));
+    clickHouse.forEach(
+        Sql.of(FIRST_WEBHOOK).bindAll(parameters),
+        Instant.class,
+        time -> known.firstWebhook = time);
+    return known;
+  }
+
+  private void addStored(long key, boolean wasImported) {
+    stored++;
+    matcher.addStored(key);
+    if (wasImported) {
+      imported.add(key);
+    }
+  }
+
+  /** Adds a key, and returns whether its event is missing. */
+  boolean add(EventKey key) {
+    return matcher.add(key);
+  }
+
+  /** Returns how many keys were stored before this import. */
+  long stored() {
+    return stored;
+  }
+
+  boolean isStored(EventKey key) {
+    return matcher.isStored(key);
+  }
+
+  /** Returns how many different keys were added. */
+  int added() {
+    return matcher.added();
+  }
+
+  boolean wasImported(EventKey key) {
+    return imported.contains(key.number());
+  }
+
+  /**
+   * Returns the time from which events are left to webhooks, because their deliveries may still
+   * arrive.
+   *
+   * @param now the provider's time
+   * @param redeliveryWindow how long after an event its webhook can be sent
+   */
+  Instant importableUntil(Instant now, Duration redeliveryWindow) {
+    Instant latest = now.minusSeconds(60);
+    if (firstWebhook.equals(Instant.MAX)) {
+      return latest;
+    }
+    Instant hookSince = now.minus(Duration.between(firstWebhook, Instant.now()));
+    return Collections.min(
+        List.of(latest, Collections.max(List.of(hookSince, now.minus(redeliveryWindow)))));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.hookline.importer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.provider.EventKey;
+import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.api.ApiException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Filters the events read from an API, and sends those that are not stored yet. */
+public final class MissingEvents {
+  private final String org;
+  private final EventKeys keys;
+  private final KnownEvents known;
+  private final Instant until;
+  private final Consumer<OutgoingDelivery> gateway;
+  private long sent;
+  private StepRun step = new StepRun(Catalog.DEFAULT, Instant.EPOCH, line -> {});
+
+  /**
+   * Creates a filter that has sent nothing yet.
+   *
+   * @param until events from this time on are left out
+   * @param gateway sends a delivery, and blocks until the gateway has accepted it
+   */
+  public MissingEvents(
+      String org,
+      EventKeys keys,
+      KnownEvents known,
+      Instant until,
+      Consumer<OutgoingDelivery> gateway) {
+    this.org = org;
+    this.keys = keys;
+    this.known = known;
+    this.until = until;
+    this.gateway = gateway;
+  }
+
+  /** Sends an event if it is missing. The payload is not kept. */
+  public void emit(String eventType, Instant at, JsonNode payload) {
+    if (!at.isBefore(until)) {
+      return;
+    }
+    String json = payload.toString();
+    EventKey key = keyOf(eventType, json);
+    if (known.add(key)) {
+      gateway.accept(OutgoingDelivery.imported(keys.source(), org, eventType, key.eventId(), json));
+      sent++;
+    }
+  }
+
+  void begin(StepRun nextStep) {
+    step = nextStep;
+  }
+
+  /** Returns the step that is running. */
+  public StepRun step() {
+    return step;
+  }
+
+  /**
+   * Returns whether this event was stored before the import began. Use it only for an event that
+   * cannot occur twice.
+   */
+  public boolean isStored(String eventType, JsonNode payload) {
+    return known.isStored(keyOf(eventType, payload.toString()));
+  }
+
+  /**
+   * Returns whether an earlier import sent this event. That import then also sent the events that
+   * it emitted earlier.
+   */
+  public boolean wasImported(String eventType, JsonNode payload) {
+    return known.wasImported(keyOf(eventType, payload.toString()));
+  }
+
+  private EventKey keyOf(String eventType, String json) {
+    List<EventKey> found = keys.of(eventType, json);
+    if (found.isEmpty()) {
+      throw ApiException.permanent(
+          "a response lacks the id or the time of a " + eventType + " event");
+    }
+    return found.get(0);
+  }
+
+  /** Returns the time from which events are left out. */
+  public Instant until() {
+    return until;
+  }
+
+  /** Returns the number of events that were missing. */
+  public long sent() {
+    return sent;
+  }
+
+  /** Returns the number of events that were already stored. */
+  public long present() {
+    return known.added() - sent;
+  }
+}

@@ -1,0 +1,154 @@
+package dev.hookline.importer.git;
+
+import static dev.hookline.clients.JsonObjects.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.provider.git.GitProvider;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.eclipse.jgit.lib.ObjectId;
+
+/**
+ * Sends the commits of a clone's default branch and tags, and then the tags and the branch's tip.
+ * In that order, a killed import leaves no deployment without its commits.
+ *
+ * @param org the organisation in Hookline
+ * @param gateway sends a delivery, and blocks until the gateway has accepted it
+ * @param warnings receives each skipped tag
+ * @param progress receives the current step
+ */
+public record GitImport(
+    GitClone git,
+    String org,
+    Consumer<OutgoingDelivery> gateway,
+    Consumer<String> warnings,
+    Consumer<String> progress) {
+
+  /** A body of this size is stored, and fits the lowest {@code kafka.maxRecordSize}. */
+  private static final int MAX_BODY_BYTES = 890 * 1024;
+
+  /**
+   * What the clone has, and how much of it was sent.
+   *
+   * @param tagTimes the time of each tag, by name
+   */
+  public record Result(
+      int commits,
+      int sentCommits,
+      Map<String, Instant> tagTimes,
+      int sentTags,
+      int lightweightTags) {
+    /** Returns the number of tags. */
+    public int tags() {
+      return tagTimes.size();
+    }
+  }
+
+  /**
+   * Sends what is not stored.
+   *
+   * @param now orders the states of a tag that was moved, and of the default branch
+   */
+  public Result run(StoredHistory stored, Instant now) throws IOException {
+    try (CommitReader reader = new CommitReader(git.repository())) {
+      progress.accept("reading the history");
+      List<GitTag> tags = GitTag.all(git.repository(), reader, warnings);
+      List<ObjectId> onBranch = reader.newAncestors(git.tip());
+      List<ObjectId> onlyInTags = new ArrayList<>();
+      for (GitTag tag : tags) {
+        onlyInTags.addAll(reader.newAncestors(tag.commit()));
+      }
+      long week = now.getEpochSecond() / ChronoUnit.WEEKS.getDuration().toSeconds();
+      int sent =
+          sendCommits(reader, stored, onBranch, /* onDefaultBranch= */ true, week)
+              + sendCommits(reader, stored, onlyInTags, /* onDefaultBranch= */ false, week);
+      List<GitTag> newTags = tags.stream().filter(tag -> !stored.hasTag(tag)).toList();
+      if (!newTags.isEmpty() || !stored.hasTip(git.tip())) {
+        sendRefs(newTags, now.truncatedTo(ChronoUnit.MILLIS));
+      }
+      int lightweight = (int) tags.stream().filter(tag -> !tag.isAnnotated()).count();
+      Map<String, Instant> tagTimes = new TreeMap<>();
+      tags.forEach(tag -> tagTimes.put(tag.name(), tag.at()));
+      return new Result(
+          onBranch.size() + onlyInTags.size(), sent, tagTimes, newTags.size(), lightweight);
+    }
+  }
+
+  /**
+   * Sends the missing commits. The week is part of each event, and so of its id. The job drops
+   * duplicates for 7 days, and an import that cannot ask what is stored must not repeat an id later
+   * than that.
+   */
+  private int sendCommits(
+      CommitReader reader,
+      StoredHistory stored,
+      List<ObjectId> commitIds,
+      boolean onDefaultBranch,
+      long week)
+      throws IOException {
+    List<ObjectId> missing =
+        commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
+    int sent = 0;
+    for (List<ObjectId> batch : Batches.of(missing)) {
+      progress.accept(sent + " of " + missing.size() + " commits sent");
+      List<ObjectNode> commits = new ArrayList<>();
+      for (ObjectId commit : batch) {
+        commits.add(reader.read(commit, onDefaultBranch));
+      }
+      send(
+          GitProvider.COMMITS,
+          commits,
+          part -> object("at", oldest(part), "week", week, "commits", part));
+      sent += batch.size();
+    }
+    return sent;
+  }
+
+  private static String oldest(List<ObjectNode> commits) {
+    return Collections.min(
+        commits.stream().map(commit -> commit.get("committed_at").asText()).toList());
+  }
+
+  private void sendRefs(List<GitTag> tags, Instant now) {
+    send(
+        GitProvider.REFS,
+        tags.stream()
+            .map(tag -> object("name", tag.name(), "sha", tag.commit().name(), "at", tag.at()))
+            .toList(),
+        part -> object("at", now, "tip", git.tip().name(), "tags", part));
+  }
+
+  /**
+   * Sends the elements as events. Halves the list until each payload is small enough to be stored,
+   * which a rebuild needs.
+   */
+  private void send(
+      String type, List<ObjectNode> elements, Function<List<ObjectNode>, ObjectNode> fields) {
+    ObjectNode repository =
+        object(
+            "id", git.remote().id(), "name", git.remote().name(), "default_branch", git.branch());
+    ObjectNode event =
+        object("type", type, "repository", repository).setAll(fields.apply(elements));
+    byte[] body = event.toString().getBytes(UTF_8);
+    int size = elements.size();
+    if (size > Batches.MAX_SIZE || (size > 1 && body.length > MAX_BODY_BYTES)) {
+      send(type, elements.subList(0, size / 2), fields);
+      send(type, elements.subList(size / 2, size), fields);
+    } else {
+      gateway.accept(
+          new OutgoingDelivery(
+              GitProvider.NAME, org, type, ContentHash.of(body), "", "application/json", body));
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.hookline.importer.gitea;
+
+import static dev.hookline.clients.JsonObjects.object;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.importer.host.Commits;
+import dev.hookline.model.ChangedPaths;
+import dev.hookline.model.Limits;
+import dev.hookline.model.Push;
+import dev.hookline.provider.gitea.GiteaProvider;
+import dev.hookline.provider.github.GitHubCommitParents;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.ApiFields;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Fetches all commits of each truncated or seemingly forced push with their parents, and sends them
+ * through the gateway as one event.
+ *
+ * <p>The stored event is the only state. After a kill, a push whose event is not stored yet is
+ * fetched again under the same event id.
+ */
+public final class CommitFetcher {
+  /** A repository that cannot be read must not delay the others. */
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(15);
+
+  private static final int MAX_PUSHES_PER_ROUND = 50;
+
+  private record Pause(Instant until, String message) {}
+
+  private final GiteaApi api;
+  private final String org;
+  private final Consumer<OutgoingDelivery> gateway;
+  private final RecentPushes recent;
+  private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
+
+  /** The pushes whose events the gateway has accepted, and ClickHouse does not have yet. */
+  private final Set<GiteaPush> inFlight = new HashSet<>();
+
+  /**
+   * Creates a fetcher without sending a request.
+   *
+   * @param gateway sends a delivery, and blocks until the gateway has accepted it
+   */
+  public CommitFetcher(
+      GiteaApi api, String org, ClickHouseClient clickHouse, Consumer<OutgoingDelivery> gateway) {
+    this.api = api;
+    this.org = org;
+    this.gateway = gateway;
+    this.recent = new RecentPushes(clickHouse, org);
+  }
+
+  /** Runs one round, newest push first. Without a new incomplete push it sends no request. */
+  public void run() {
+    pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));
+    List<GiteaPush> pushes =
+        recent.pollIncomplete().stream()
+            .filter(push -> !pausesByRepoId.containsKey(push.repoId()))
+            .limit(MAX_PUSHES_PER_ROUND)
+            .toList();
+    inFlight.retainAll(pushes);
+    for (GiteaPush push : pushes) {
+      if (inFlight.contains(push) || pausesByRepoId.containsKey(push.repoId())) {
+        continue;
+      }
+      try {
+        send(push, readCommits(push));
+        inFlight.add(push);
+      } catch (ApiException e) {
+        String message =
+            "cannot read the commits of a push to %s: %s; check that the token may read the repository"
+                .formatted(push.branch(), e.getMessage());
+        pausesByRepoId.put(push.repoId(), new Pause(api.now().plus(PAUSE_AFTER_FAILURE), message));
+      }
+    }
+  }
+
+  /** Returns a message for each repository that is paused because it could not be read. */
+  public List<String> problems() {
+    return pausesByRepoId.values().stream().map(Pause::message).toList();
+  }
+
+  /** Returns the commits of a push, newest first; none if Gitea no longer has them. */
+  private List<JsonNode> readCommits(GiteaPush push) {
+    JsonNode repository = api.get("/repositories/" + push.repoId());
+    String excluded = push.beforeSha();
+    long limit = Math.min(push.commitCount(), Limits.MAX_COMMITS);
+    if (push.isCountCapped()) {
+      // The default branch may contain the new branch by now.
+      excluded = recent.defaultTipAt(push).orElse(repository.path("default_branch").asText());
+      limit = Limits.MAX_COMMITS;
+    }
+    try {
+      return api.commits(ApiFields.text(repository, "/full_name"), push.afterSha(), excluded)
+          .limit(limit)
+          .toList();
+    } catch (ApiException e) {
+      if (!Commits.isGone(e)) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  private void send(GiteaPush push, List<JsonNode> fetched) {
+    List<ObjectNode> commits = new ArrayList<>();
+    for (JsonNode commit : fetched) {
+      ChangedPaths paths = new ChangedPaths(fetched.size());
+      commit.path("files").findValuesAsText("filename").forEach(paths::add);
+      commits.add(Commits.toPayload(commit).setAll(object("modified", paths.toList())));
+    }
+    Commits.truncateMessages(commits);
+    // With its name, the event would overwrite what newer webhooks say about the repository.
+    ObjectNode repository =
+        object(
+            "id", push.repoId(),
+            "pushed_at", push.pushedAt().toString(),
+            "default_branch", push.onDefaultBranch() ? push.branch() : "");
+    ObjectNode payload =
+        object(
+            "repository",
+            repository,
+            "ref",
+            "refs/heads/" + push.branch(),
+            "after",
+            push.afterSha(),
+            "commits",
+            commits);
+    gateway.accept(
+        OutgoingDelivery.imported(
+            GiteaProvider.NAME,
+            org,
+            GitHubCommitParents.EVENT_TYPE,
+            Push.FETCHED_COMMITS_PREFIX + push.eventId(),
+            payload.toString()));
+  }
+}

@@ -1,0 +1,143 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.clients.JsonObjects.object;
+import static dev.hookline.importer.host.GraphQl.hasNext;
+import static dev.hookline.importer.host.GraphQl.next;
+import static dev.hookline.reconciler.api.ApiFields.isBefore;
+import static dev.hookline.reconciler.api.ApiFields.text;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.host.GraphQl;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitHubApi;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the pull requests of a repository by GraphQL, each with all its reviews and transitions.
+ */
+final class PullRequestPages {
+  private static final String QUERY = GraphQl.load("/pull-requests.graphql");
+  private static final String PAGE = "/data/node/pullRequests";
+  private static final int PAGE_SIZE = 25;
+  private static final int MAX_PASSES = 10;
+
+  /** Events are missing if one of these fields has failed. */
+  private static final Set<String> LISTS = Set.of("commits", "reviews", "timelineItems");
+
+  private final RepositoryEvents repository;
+  private int pageSize = PAGE_SIZE;
+
+  PullRequestPages(RepositoryEvents repository) {
+    this.repository = repository;
+  }
+
+  /**
+   * Reads the most recently updated first. A pull request that changes meanwhile moves to the top,
+   * where the next pass finds it. So a pull request may be read twice.
+   */
+  void forEach(Consumer<JsonNode> action) {
+    Instant since = repository.since();
+    for (int pass = 0; pass < MAX_PASSES; pass++) {
+      JsonNode firstPage = page(null);
+      Set<String> cursors = new HashSet<>();
+      JsonNode page = firstPage;
+      while (accept(page, since, action) && hasNext(page)) {
+        page = page(next(page, cursors));
+      }
+      Instant newest =
+          firstPage
+              .path("nodes")
+              .valueStream()
+              .filter(node -> node.hasNonNull("updatedAt"))
+              .map(node -> time(node, "/updatedAt"))
+              .findFirst()
+              .orElse(since);
+      if (cursors.isEmpty() || newest.equals(since)) {
+        return;
+      }
+      since = newest;
+    }
+    throw ApiException.retryable(
+        "the pull requests were still changing after they were read " + MAX_PASSES + " times");
+  }
+
+  /**
+   * Passes the pull requests of a page to the action. Returns false at the first pull request that
+   * is too old.
+   */
+  private boolean accept(JsonNode page, Instant since, Consumer<JsonNode> action) {
+    for (JsonNode pullRequest : page.path("nodes")) {
+      if (isBefore(pullRequest, "/updatedAt", since)) {
+        return false;
+      }
+      if (!pullRequest.isNull()) {
+        repository.attempt(
+            "pull request",
+            pullRequest,
+            () -> {
+              readRemainingPages(pullRequest, "reviews");
+              readRemainingPages(pullRequest, "timelineItems");
+              action.accept(pullRequest);
+            });
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Reads one page. Halves the page size after each failure, and increases it by one for each new
+   * page.
+   */
+  private JsonNode page(@Nullable String cursor) {
+    JsonNode response =
+        repository
+            .api()
+            .query(
+                failures -> {
+                  pageSize =
+                      failures == 0 ? Math.min(PAGE_SIZE, pageSize + 1) : Math.max(1, pageSize / 2);
+                  return request("Page", object("size", pageSize, "cursor", cursor));
+                },
+                PAGE);
+    response.path("errors").forEach(error -> reportError(response.at(PAGE), error));
+    return response.at(PAGE);
+  }
+
+  /**
+   * Reports a field error. Its path looks like {@code node, pullRequests, nodes, 3,
+   * headRepository}.
+   */
+  private void reportError(JsonNode page, JsonNode error) {
+    JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");
+    String field = error.at("/path/4").asText();
+    if (!GitHubApi.isPermanent(error) && (number.isMissingNode() || LISTS.contains(field))) {
+      repository.step().readAgain();
+    }
+    String object =
+        number.isMissingNode() ? "a pull request" : field + " of pull request " + number;
+    repository.step().skip(object, GraphQl.message(error));
+  }
+
+  private void readRemainingPages(JsonNode pullRequest, String list) {
+    Set<String> cursors = new HashSet<>();
+    JsonNode page = pullRequest.path(list);
+    String pointer = "/data/node/pullRequest/" + list;
+    while (page.isObject() && hasNext(page)) {
+      String request =
+          request("One", object("number", pullRequest.path("number"), list, next(page, cursors)));
+      page = repository.api().query(failures -> request, pointer).at(pointer);
+      page.path("nodes").forEach(pullRequest.path(list).withArrayProperty("nodes")::add);
+    }
+  }
+
+  private String request(String operation, ObjectNode variables) {
+    return GraphQl.request(
+        QUERY, operation, variables.put("repository", text(repository.repository(), "/node_id")));
+  }
+}

@@ -1,0 +1,110 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.clients.JsonObjects.object;
+import static dev.hookline.reconciler.api.ApiFields.copy;
+import static dev.hookline.reconciler.api.ApiFields.isBefore;
+import static dev.hookline.reconciler.api.ApiFields.text;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.importer.host.GraphQl;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The releases and tags of a repository. */
+final class ReleaseEvents {
+  private static final String QUERY = GraphQl.load("/tags.graphql");
+  private static final String PAGE = "/data/node/refs";
+
+  /**
+   * Releases and tags are sorted by commit time, not by their own time. So a list is read until
+   * this many consecutive items are too old.
+   */
+  private static final int MAX_CONSECUTIVE_OLD = 50;
+
+  private ReleaseEvents() {}
+
+  static void emitReleases(RepositoryEvents repository) {
+    Predicate<JsonNode> isOld = release -> isBefore(release, "/published_at", repository.since());
+    repository.forEach(
+        "release",
+        recent(
+                repository.list("/releases").filter(release -> release.hasNonNull("published_at")),
+                isOld)
+            .filter(isOld.negate()),
+        release ->
+            repository.emit(
+                "release",
+                time(release, "/published_at"),
+                release.path("author"),
+                object("action", "published", "release", copy(release).without("assets"))));
+  }
+
+  /**
+   * Emits the tags, if the catalog treats tags or releases as deployments. A release gets its
+   * commit from its tag.
+   */
+  static void emitTags(RepositoryEvents repository) {
+    if (repository.catalog().rulesFor(repository.name()).stream()
+        .noneMatch(rule -> rule.by() == Catalog.By.TAG || rule.by() == Catalog.By.RELEASE)) {
+      return;
+    }
+    Stream<JsonNode> tags =
+        GraphQl.nodes(page(repository, null), cursor -> page(repository, cursor))
+            .filter(tag -> commit(tag).has("committedDate"));
+    // A lightweight tag has the time of its commit, which may be older than the last import. So
+    // every tag that is read is emitted.
+    Instant since = repository.createdSince(DeploymentEvents.MAX_DURATION);
+    repository.forEach(
+        "tag",
+        recent(tags, tag -> isBefore(tag, timeOf(tag), since))
+            .filter(tag -> !isBefore(tag, timeOf(tag), repository.start())),
+        tag -> {
+          Instant at = time(tag, timeOf(tag));
+          ObjectNode push =
+              GitHubPushSource.push(
+                  "refs/tags/" + text(tag, "/name"), text(tag, "/target/oid"), at, List.of());
+          push.withObjectProperty("head_commit").put("id", text(commit(tag), "/oid"));
+          repository.emit("push", at, MissingNode.getInstance(), push.put("created", true));
+        });
+  }
+
+  private static JsonNode commit(JsonNode tag) {
+    return tag.at(tag.path("target").has("target") ? "/target/target" : "/target");
+  }
+
+  private static String timeOf(JsonNode tag) {
+    if (tag.at("/target/tagger").hasNonNull("date")) {
+      return "/target/tagger/date";
+    }
+    return tag.path("target").has("target")
+        ? "/target/target/committedDate"
+        : "/target/committedDate";
+  }
+
+  private static JsonNode page(RepositoryEvents repository, @Nullable String cursor) {
+    String request =
+        GraphQl.request(
+            QUERY,
+            "Tags",
+            object("repository", text(repository.repository(), "/node_id"), "cursor", cursor));
+    JsonNode response = repository.api().query(failures -> request, PAGE);
+    response
+        .path("errors")
+        .forEach(error -> repository.step().skip("a tag", GraphQl.message(error)));
+    return response.at(PAGE);
+  }
+
+  private static Stream<JsonNode> recent(Stream<JsonNode> items, Predicate<JsonNode> isOld) {
+    AtomicInteger old = new AtomicInteger();
+    return items.takeWhile(
+        item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_CONSECUTIVE_OLD);
+  }
+}

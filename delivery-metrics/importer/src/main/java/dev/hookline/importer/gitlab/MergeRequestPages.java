@@ -1,0 +1,105 @@
+package dev.hookline.importer.gitlab;
+
+import static dev.hookline.clients.JsonObjects.object;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.host.GraphQl;
+import dev.hookline.importer.host.PullRequestBranches;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Lists a project's merge requests, and reads their sizes, commits and notes in batches. */
+final class MergeRequestPages {
+  private static final String QUERY = "MergeRequests";
+
+  /** As in the query. Each merge request costs GitLab a diff, and a query has 30 seconds. */
+  private static final int BATCH_SIZE = 25;
+
+  private final ProjectStep project;
+  private final PullRequestBranches branches;
+  private final List<JsonNode> pending = new ArrayList<>();
+
+  /** How many of the pending merge requests the last query asked for. */
+  private int requested;
+
+  MergeRequestPages(ProjectStep project, PullRequestBranches branches) {
+    this.project = project;
+    this.branches = branches;
+  }
+
+  void emitAll() {
+    project.list("/merge_requests?state=all&updated_after=" + project.since()).forEach(this::add);
+    while (!pending.isEmpty()) {
+      emitBatch();
+    }
+  }
+
+  private void add(JsonNode mergeRequest) {
+    pending.add(mergeRequest);
+    if (pending.size() == BATCH_SIZE) {
+      emitBatch();
+    }
+  }
+
+  /**
+   * Emits at least one merge request. If its details cannot be read, it is emitted without them.
+   */
+  private void emitBatch() {
+    Map<String, JsonNode> details = new HashMap<>();
+    project.attempt(
+        "the size, commits and notes of merge request",
+        pending.get(0),
+        () ->
+            project
+                .query(QUERY, this::variables)
+                .path("nodes")
+                .forEach(node -> details.put(iid(node), node)));
+    if (details.isEmpty()) {
+      requireWorkingQuery();
+    }
+    List<JsonNode> batch = pending.subList(0, requested);
+    project.forEach(
+        "merge request",
+        batch.stream(),
+        listed -> emit(listed, details.getOrDefault(iid(listed), object())));
+    batch.clear();
+  }
+
+  /**
+   * Ends the step if the query fails even for no merge request. An event is sent only once, so a
+   * later import could not add the size or the draft state.
+   */
+  private void requireWorkingQuery() {
+    project.query(QUERY, failures -> object("iids", List.of("0")));
+  }
+
+  /** Each retry asks for a quarter of the merge requests, and the second retry for only one. */
+  private ObjectNode variables(int failures) {
+    requested = Math.max(1, pending.size() >> (2 * failures));
+    return object("iids", pending.stream().limit(requested).map(MergeRequestPages::iid).toList());
+  }
+
+  private void emit(JsonNode listed, JsonNode details) {
+    List<JsonNode> notes =
+        GraphQl.nodes(details.path("notes"), cursor -> notesAfter(listed, cursor))
+            .sorted(Comparator.comparing(note -> time(note, "/createdAt")))
+            .toList();
+    MergeRequestEvents events = new MergeRequestEvents(project, listed, details);
+    events.emitAll(notes);
+    events.addBranch(branches);
+  }
+
+  private JsonNode notesAfter(JsonNode listed, String cursor) {
+    ObjectNode variables = object("iids", List.of(iid(listed)), "cursor", cursor);
+    return project.query(QUERY, failures -> variables).at("/nodes/0/notes");
+  }
+
+  private static String iid(JsonNode mergeRequest) {
+    return mergeRequest.path("iid").asText();
+  }
+}

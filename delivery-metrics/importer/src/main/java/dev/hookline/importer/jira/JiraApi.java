@@ -1,0 +1,108 @@
+package dev.hookline.importer.jira;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.reconciler.api.ApiClient;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.ApiFields;
+import java.net.URLEncoder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The REST API of Jira Cloud and Data Center. It uses version 2, whose texts are plain text, as in
+ * webhooks. Requests fail with {@link ApiException}.
+ */
+public final class JiraApi {
+  private static final String API = "/rest/api/2";
+
+  /** Pages overlap, because a concurrent delete shifts later items to the previous page. */
+  private static final int OVERLAP = 2;
+
+  private final ApiClient client;
+  private final boolean cloud;
+
+  /** Verifies the credentials, and detects whether the server is Cloud or Data Center. */
+  public JiraApi(ApiConfig.Jira config, Sleeper sleeper, Consumer<String> log) {
+    if (config.url().isEmpty() || config.token().isEmpty()) {
+      throw HooklineException.error(
+          "Jira needs an address and a token: set HOOKLINE_JIRA_URL, HOOKLINE_JIRA_TOKEN and,"
+              + " for Cloud, HOOKLINE_JIRA_USER (docs/connect/import.md)");
+    }
+    String token = config.token().get().reveal();
+    String authorization =
+        config.user().map(user -> Http.basicAuthorization(user, token)).orElse("Bearer " + token);
+    client =
+        new ApiClient(
+            config.url().get(), now -> Map.of("Authorization", authorization), sleeper, log);
+    // Other requests treat a wrong token as no token, and return empty lists.
+    client.get(API + "/myself", JsonNode::isObject);
+    JsonNode serverInfo = client.get(API + "/serverInfo", JsonNode::isObject).body();
+    cloud = serverInfo.path("deploymentType").asText().equals("Cloud");
+  }
+
+  /** Returns Jira's time. */
+  public Instant now() {
+    return client.now();
+  }
+
+  /** Returns the keys of all visible projects. */
+  public List<String> projects() {
+    return (cloud ? list("/project/search", "values") : array("/project"))
+        .map(project -> ApiFields.text(project, "/key"))
+        .distinct()
+        .toList();
+  }
+
+  /** Reads a list without pages. */
+  public Stream<JsonNode> array(String path) {
+    return client.get(API + path, JsonNode::isArray).body().valueStream();
+  }
+
+  /** Finds issues, with the newest part of each changelog. An issue may be returned twice. */
+  public Stream<JsonNode> search(String jql, String fields) {
+    String query = "?expand=changelog&fields=" + fields + "&jql=" + URLEncoder.encode(jql, UTF_8);
+    if (!cloud) {
+      return list("/search" + query, "issues");
+    }
+    return pages(
+        "/search/jql" + query,
+        "issues",
+        page ->
+            Optional.ofNullable(page.path("nextPageToken").textValue())
+                .map(token -> "&nextPageToken=" + URLEncoder.encode(token, UTF_8)));
+  }
+
+  /** Reads a list whose pages start at an offset. An item may be returned twice. */
+  public Stream<JsonNode> list(String path, String field) {
+    return pages(
+        path,
+        field,
+        page -> {
+          int size = page.path(field).size();
+          int end = page.path("startAt").asInt() + size;
+          return Optional.of("&startAt=" + (size > 2 * OVERLAP ? end - OVERLAP : end))
+              .filter(next -> size > 0 && end < page.path("total").asInt());
+        });
+  }
+
+  /**
+   * Reads a list. The function returns the query parameter that selects the page after a response.
+   */
+  private Stream<JsonNode> pages(
+      String path, String field, Function<JsonNode, Optional<String>> next) {
+    String firstPage = API + path + (path.contains("?") ? "&" : "?") + "maxResults=50";
+    return client.list(
+        firstPage, "/" + field, page -> next.apply(page.body()).map(firstPage::concat));
+  }
+}

@@ -1,0 +1,245 @@
+package dev.hookline.importer.jira;
+
+import static dev.hookline.clients.JsonObjects.object;
+import static dev.hookline.reconciler.api.ApiFields.copy;
+import static dev.hookline.reconciler.api.ApiFields.id;
+import static dev.hookline.reconciler.api.ApiFields.text;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.ImportPlan;
+import dev.hookline.importer.MissingEvents;
+import dev.hookline.provider.jira.JiraKeys;
+import dev.hookline.provider.jira.JiraProvider;
+import dev.hookline.reconciler.EventKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The events of Jira's issues: creation, changes and comments. Each has the status and resolution
+ * at the event's time; its other fields have their current values.
+ */
+public final class JiraImport {
+  private static final String FIELDS =
+      "summary,description,project,issuetype,priority,labels,status,resolution,resolutiondate,"
+          + "components,parent,created,updated,duedate,creator,reporter,assignee,comment";
+
+  /** Jira Cloud retries a failed delivery for some hours at most. */
+  private static final Duration REDELIVERY_WINDOW = Duration.ofDays(1);
+
+  private final JiraApi api;
+  private final Map<String, JsonNode> statuses;
+  private final MissingEvents events;
+
+  private JiraImport(JiraApi api, Map<String, JsonNode> statuses, MissingEvents events) {
+    this.api = api;
+    this.statuses = statuses;
+    this.events = events;
+  }
+
+  /**
+   * Lists the steps.
+   *
+   * @param projects their keys; empty: all
+   * @param since issues that have not changed since this day are left out
+   */
+  public static ImportPlan plan(JiraApi api, List<String> projects, LocalDate since) {
+    Map<String, JsonNode> statuses = new HashMap<>();
+    api.array("/status").forEach(status -> statuses.put(text(status, "/id"), status));
+    List<ImportPlan.Step> steps = new ArrayList<>();
+    for (String project : projects.isEmpty() ? api.projects() : projects) {
+      steps.add(
+          new ImportPlan.Step(
+              "issues of " + project,
+              project,
+              events -> new JiraImport(api, statuses, events).emitProject(project, since)));
+    }
+    return new ImportPlan(
+        new EventKeys(JiraProvider.NAME),
+        api.now(),
+        REDELIVERY_WINDOW,
+        steps,
+        () -> {
+          var unused = api.array("/status");
+        });
+  }
+
+  private void emitProject(String project, LocalDate since) {
+    // Jira reads a date in the user's time zone.
+    LocalDate changed =
+        LocalDate.ofInstant(events.step().changedSince(), ZoneOffset.UTC).minusDays(1);
+    String jql =
+        "project = \"%s\" AND updated >= \"%s\" ORDER BY created ASC, key ASC"
+            .formatted(project, changed.isAfter(since) ? changed : since);
+    api.search(jql, FIELDS)
+        .forEach(
+            searchResult ->
+                events
+                    .step()
+                    .attempt(
+                        "issue " + searchResult.path("key").asText(),
+                        () -> emitIssue(searchResult)));
+  }
+
+  private void emitIssue(JsonNode searchResult) {
+    String path = "/issue/" + id(searchResult, "/id");
+    List<JsonNode> changes =
+        readAll(searchResult.path("changelog"), "histories", path + "/changelog", "values");
+    ObjectNode fields = copy(searchResult.path("fields")).without("comment");
+    ObjectNode issue = copy(searchResult).retain("id", "key", "self").set("fields", fields);
+    statuses.put(text(fields, "/status/id"), fields.get("status"));
+    for (JsonNode comment :
+        readAll(searchResult.at("/fields/comment"), "comments", path + "/comment", "comments")) {
+      emit(
+          JiraKeys.COMMENTED,
+          time(comment, "/created"),
+          object("issue", issue, "comment", comment));
+    }
+    ObjectNode currentFields = fields.deepCopy();
+    replay(issue, fields, changes, currentFields);
+    if (!state(fields).equals(state(currentFields)) || hasCorrectedDate(currentFields, changes)) {
+      // The changelog has a gap, or an earlier import sent another date. The current state must be
+      // the newest version of the issue.
+      Instant at =
+          Collections.max(
+              List.of(time(currentFields, "/updated"), time(fields, "/updated").plusMillis(1)));
+      issue.set("fields", currentFields.put("updated", at.toString()));
+      emit(JiraKeys.UPDATED, at, object("issue_event_type_name", "issue_updated", "issue", issue));
+    }
+  }
+
+  private static boolean hasCorrectedDate(JsonNode currentFields, List<JsonNode> changes) {
+    return currentFields.hasNonNull("resolutiondate")
+        && changes.stream()
+            .filter(change -> changesField(change, "resolution"))
+            .reduce((earlier, later) -> later)
+            .filter(
+                last ->
+                    Duration.between(time(last, "/created"), time(currentFields, "/resolutiondate"))
+                            .toMinutes()
+                        != 0)
+            .isPresent();
+  }
+
+  /** Resets the fields to the issue's creation, and then emits each change. */
+  private void replay(
+      ObjectNode issue, ObjectNode fields, List<JsonNode> changes, JsonNode currentFields) {
+    if (changes.stream().anyMatch(change -> changesField(change, "status"))) {
+      fields.putNull("resolution").putNull("resolutiondate");
+    }
+    for (int i = changes.size() - 1; i >= 0; i--) {
+      apply(changes.get(i), "from", fields, fields.get("created"));
+    }
+    fields.set("updated", fields.get("created"));
+    emit(
+        JiraKeys.CREATED,
+        time(fields, "/created"),
+        object(
+            "issue_event_type_name",
+            "issue_created",
+            "user",
+            fields.path("creator"),
+            "issue",
+            issue));
+    List<JsonNode> resolutions =
+        changes.stream().filter(change -> changesField(change, "resolution")).toList();
+    for (JsonNode change : changes) {
+      // The date of the last resolution may have been corrected.
+      boolean isCurrent =
+          currentFields.hasNonNull("resolutiondate")
+              && !resolutions.isEmpty()
+              && change.equals(resolutions.get(resolutions.size() - 1));
+      apply(
+          change,
+          "to",
+          fields,
+          isCurrent ? currentFields.get("resolutiondate") : change.get("created"));
+      fields.set("updated", change.get("created"));
+      emit(
+          JiraKeys.UPDATED,
+          time(change, "/created"),
+          object(
+              "issue_event_type_name",
+              "issue_updated",
+              "user",
+              change.path("author"),
+              "issue",
+              issue,
+              "changelog",
+              copy(change).retain("id", "items")));
+    }
+  }
+
+  private static List<String> state(JsonNode fields) {
+    return Stream.of("/status/id", "/resolution/id", "/resolutiondate")
+        .map(pointer -> fields.at(pointer).asText(""))
+        .toList();
+  }
+
+  private static boolean changesField(JsonNode change, String field) {
+    return change.path("items").valueStream().anyMatch(item -> field(item).equals(field));
+  }
+
+  /**
+   * Returns the changed field's id; empty for a custom field, which can have any name, such as
+   * Status.
+   */
+  private static String field(JsonNode item) {
+    return item.path("fieldtype").asText().equals("custom")
+        ? ""
+        : item.path("fieldId").asText(item.path("field").asText().toLowerCase(Locale.ROOT));
+  }
+
+  /** Reads one of an issue's lists completely, oldest first. A search truncates long lists. */
+  private List<JsonNode> readAll(
+      JsonNode embedded, String field, String path, String fieldOfPages) {
+    boolean truncated = embedded.path("total").asInt() > embedded.path(field).size();
+    return (truncated ? api.list(path, fieldOfPages) : embedded.path(field).valueStream())
+        .distinct()
+        .sorted(
+            Comparator.comparing((JsonNode item) -> time(item, "/created"))
+                .thenComparing(item -> id(item, "/id")))
+        .toList();
+  }
+
+  /** Sets status and resolution to one side of a change: from or to. */
+  private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
+    for (JsonNode item : change.path("items")) {
+      String field = field(item);
+      JsonNode value = object("id", item.path(side), "name", item.path(side + "String"));
+      if (field.equals("status")) {
+        fields.set("status", statuses.getOrDefault(item.path(side).asText(), value));
+      } else if (field.equals("resolution")) {
+        fields.set("resolution", item.hasNonNull(side) ? value : null);
+        fields.set("resolutiondate", item.hasNonNull(side) ? at : null);
+      }
+    }
+    // Jira lists only the statuses of active workflows. An unlisted status counts as done while
+    // there is a resolution.
+    if (!statuses.containsKey(fields.at("/status/id").asText())) {
+      ObjectNode status = copy(fields.path("status")).retain("id", "name");
+      if (fields.hasNonNull("resolution")) {
+        status.set("statusCategory", object("key", "done"));
+      }
+      fields.set("status", status);
+    }
+  }
+
+  private void emit(String eventType, Instant at, ObjectNode payload) {
+    events.emit(
+        eventType,
+        at,
+        object("webhookEvent", eventType, "timestamp", at.toEpochMilli()).setAll(payload));
+  }
+}

@@ -1,0 +1,64 @@
+package dev.hookline.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.reconciler.HookCompleteness;
+import dev.hookline.reconciler.Reconciler;
+import dev.hookline.simulator.organisation.Webhook;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** An imported event has an id of its own, so its redelivery would count twice. */
+class ReconcileAfterImportIT extends SmallOrganisation {
+  @Test
+  void anImportedEventIsNotRedelivered() throws IOException {
+    deliver(503, false);
+    api.sleep(Duration.ofMinutes(5));
+    assertThat(run(plan()).sent()).isOne();
+    Webhook later = deliver(503, false);
+
+    reconcileAfter(11);
+
+    assertThat(api.hooks.requested).containsExactly(later);
+    assertThat(completeness().missing()).isOne();
+  }
+
+  @Test
+  void anImportedMembersRemovalIsRedelivered() throws IOException {
+    var team = acme.team("core");
+    team.add(ada, daysAgo(9));
+    shop.issue(ada, api.now().minusSeconds(120), "Bug");
+    assertThat(run(plan()).sent()).isEqualTo(2);
+    team.remove(ada, api.now());
+    api.hooks.attempt(webhooks.get(2), 503);
+
+    assertThat(reconcileAfter(11).redelivered()).isOne();
+  }
+
+  /** A new event whose first attempt has this status. */
+  private Webhook deliver(int status, boolean stored) {
+    shop.issue(ada, api.now(), "Bug");
+    Webhook webhook = webhooks.get(webhooks.size() - 1);
+    api.hooks.attempt(webhook, status);
+    if (stored) {
+      receive(webhook, api.now());
+    }
+    return webhook;
+  }
+
+  private Reconciler.Result reconcileAfter(long minutes) {
+    api.hooks.org = org;
+    api.sleep(Duration.ofMinutes(minutes));
+    tables.flush();
+    return new Reconciler(api.client(line -> {}), org, tables.writer, api).run(List.of());
+  }
+
+  private HookCompleteness completeness() {
+    return HookCompleteness.read(tables.writer).stream()
+        .filter(hook -> hook.org().equals(org))
+        .findFirst()
+        .orElseThrow();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Compares the providers' lists of deliveries with the stored events, and recovers the missing
- * ones.
- */
-@NullMarked
-package dev.hookline.importer.reconcile;
-
-import org.jspecify.annotations.NullMarked;

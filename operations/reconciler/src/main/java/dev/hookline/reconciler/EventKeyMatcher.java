@@ -1,0 +1,81 @@
+package dev.hookline.reconciler;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.EventKey;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Matches events with stored ones by their keys, for events whose ids cannot be compared. */
+public final class EventKeyMatcher {
+  /** A webhook is dated by the last change of its object, which may be a little later. */
+  private static final int TOLERANCE_SECONDS = 5;
+
+  private static final String IMPORTED_KEYS =
+      """
+      SELECT arrayJoin(import_keys) FROM normalized_events FINAL
+      WHERE org = {org:String} AND source = {source:String} AND startsWith(event_id, {imported:String})
+          AND payload_time >= {since:DateTime64(3, 'UTC')}""";
+
+  /** By key, the number of stored events that were not matched yet. */
+  private final Map<Long, Integer> unmatched = new HashMap<>();
+
+  private final Set<Long> matched = new HashSet<>();
+
+  /** Reads the keys of the imported events that happened since a time. */
+  static EventKeyMatcher importedSince(
+      ClickHouseClient clickHouse, String org, EventKeys keys, Instant since) {
+    Sql importedKeys =
+        Sql.of(IMPORTED_KEYS)
+            .bind("org", org)
+            .bind("source", keys.source())
+            .bind("imported", EventKey.PREFIX)
+            .bind("since", since.truncatedTo(ChronoUnit.SECONDS));
+    EventKeyMatcher matcher = new EventKeyMatcher();
+    clickHouse.forEach(importedKeys, Long.class, matcher::addStored);
+    return matcher;
+  }
+
+  /** Registers the {@link EventKey#number} of a stored event. */
+  public void addStored(long key) {
+    unmatched.merge(key, 1, Integer::sum);
+  }
+
+  /** Adds a key, and returns whether its event is missing. A stored event matches one key only. */
+  public boolean add(EventKey key) {
+    long number = key.number();
+    if (!matched.add(number)) {
+      return false;
+    }
+    for (int seconds = 0; seconds <= (key.second() == 0 ? 0 : TOLERANCE_SECONDS); seconds++) {
+      if (match(number + seconds) || match(number - seconds)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean match(long key) {
+    boolean found = unmatched.getOrDefault(key, 0) > 0;
+    unmatched.computeIfPresent(key, (unused, count) -> Math.max(0, count - 1));
+    return found;
+  }
+
+  /** Returns whether a stored event has exactly this key. */
+  public boolean isStored(EventKey key) {
+    return unmatched.containsKey(key.number());
+  }
+
+  /** Returns how many different keys were added. */
+  public int added() {
+    return matched.size();
+  }
+
+  boolean isEmpty() {
+    return unmatched.isEmpty();
+  }
+}

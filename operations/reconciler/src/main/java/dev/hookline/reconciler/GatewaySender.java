@@ -1,0 +1,70 @@
+package dev.hookline.reconciler;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.gateway.DeliveryResponse;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.clients.gateway.Request;
+import dev.hookline.config.Secret;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+
+/**
+ * Sends one delivery at a time, and retries until the gateway acknowledges it.
+ *
+ * @param gateway its base address, such as {@code http://127.0.0.1:8080}
+ */
+public record GatewaySender(URI gateway, Secret secret, Sleeper sleeper, Consumer<String> log)
+    implements Consumer<OutgoingDelivery> {
+
+  /** With a backoff of 1, 2, 4 … seconds: eight minutes. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @Override
+  public void accept(OutgoingDelivery delivery) {
+    deliver(delivery, Set.of());
+  }
+
+  /** Sends as {@link #accept} does, but returns false if the body is invalid or too large. */
+  public boolean offer(OutgoingDelivery delivery) {
+    return deliver(delivery, Set.of(400, 413)).isAcknowledged();
+  }
+
+  private DeliveryResponse deliver(OutgoingDelivery delivery, Set<Integer> toleratedStatuses) {
+    Request request = delivery.request(secret.reveal());
+    for (int attempt = 1; ; attempt++) {
+      DeliveryResponse response = send(request);
+      if (response.isAcknowledged() || toleratedStatuses.contains(response.status())) {
+        return response;
+      }
+      String problem = "the gateway did not accept " + delivery.identity() + ": " + response.body();
+      if (response.isPermanentFailure() || attempt == MAX_ATTEMPTS) {
+        throw HooklineException.error(
+            problem + "; fix that, then run the same command to continue");
+      }
+      long seconds = 1L << (attempt - 1);
+      log.accept(problem + "; next attempt in " + seconds + " s");
+      sleeper.sleepOrFail(Duration.ofSeconds(seconds));
+    }
+  }
+
+  private DeliveryResponse send(Request request) {
+    HttpPost post = new HttpPost(gateway.resolve(request.path()));
+    request.headers().forEach(post::setHeader);
+    post.setEntity(new ByteArrayEntity(request.body(), null));
+    try {
+      Http.Response response = Http.sendRemote(post, TIMEOUT);
+      return new DeliveryResponse(response.status(), response.body());
+    } catch (IOException e) {
+      return new DeliveryResponse(0, gateway + " " + e.getMessage());
+    }
+  }
+}

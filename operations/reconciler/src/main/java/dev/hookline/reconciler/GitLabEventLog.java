@@ -1,0 +1,91 @@
+package dev.hookline.reconciler;
+
+import dev.hookline.reconciler.api.GitLabApi;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the event log of one GitLab webhook, newest first, and finds its last gap. GitLab may
+ * disable a hook after four consecutive failures. It neither sends nor logs the events of that
+ * time.
+ */
+final class GitLabEventLog {
+  /** GitLab refuses a larger page. */
+  private static final int PAGE_SIZE = 20;
+
+  private static final int BATCH_SIZE = 100;
+  private static final int MAX_ENTRIES = 20_000;
+  private static final int FAILURES_UNTIL_DISABLED = 4;
+
+  /** A time before which events may be unknown. */
+  record Gap(Instant end, String reason) {}
+
+  private final Iterator<GitLabDelivery> entries;
+  private final Instant since;
+  private int entriesRead;
+  private int consecutiveFailures;
+
+  /** From this time on, the hook was enabled again after the failures that are being read. */
+  private Instant enabledAt;
+
+  private @Nullable Gap gap;
+
+  GitLabEventLog(GitLabApi api, GitLabHook hook, Instant since) {
+    this.since = since;
+    enabledAt = hook.disabledUntil();
+    if (enabledAt.isAfter(since)) {
+      gap = new Gap(enabledAt, "GitLab had disabled it");
+    }
+    entries =
+        api.list(hook.path() + "/events", PAGE_SIZE)
+            .map(GitLabDelivery::of)
+            .takeWhile(this::visit)
+            .iterator();
+  }
+
+  /** Returns the next deliveries, oldest first; empty at the end. */
+  List<GitLabDelivery> nextBatch() {
+    List<GitLabDelivery> batch = new ArrayList<>();
+    while (batch.size() < BATCH_SIZE && entries.hasNext()) {
+      batch.add(entries.next());
+    }
+    Collections.reverse(batch);
+    return batch;
+  }
+
+  /** Returns the newest gap among the entries that were read. */
+  Optional<Gap> gap() {
+    return Optional.ofNullable(gap);
+  }
+
+  /** Returns whether the entry is needed. Consecutive failures can begin before {@link #since}. */
+  private boolean visit(GitLabDelivery delivery) {
+    Instant at = delivery.deliveredAt();
+    if (at.isBefore(since) && (consecutiveFailures == 0 || gap != null)) {
+      return false;
+    }
+    if (++entriesRead > MAX_ENTRIES) {
+      addGap(at.plusSeconds(1), "only its newest " + MAX_ENTRIES + " deliveries were compared");
+      return false;
+    }
+    consecutiveFailures = delivery.failed() ? consecutiveFailures + 1 : 0;
+    if (!delivery.failed() || at.isAfter(enabledAt)) {
+      enabledAt = at;
+    }
+    if (consecutiveFailures == FAILURES_UNTIL_DISABLED) {
+      addGap(enabledAt, "GitLab may have disabled it after four failures");
+    }
+    return true;
+  }
+
+  private void addGap(Instant end, String reason) {
+    if (gap == null) {
+      gap = new Gap(end, reason);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.hookline.reconciler;
+
+import static dev.hookline.reconciler.api.ApiFields.id;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.provider.gitlab.GitLabProvider;
+import dev.hookline.reconciler.api.GitLabApi;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A webhook at GitLab that points at this organisation.
+ *
+ * @param name its id
+ * @param path in the API
+ * @param disabledUntil the end of its last backoff; the epoch if it has succeeded since
+ */
+record GitLabHook(
+    String name, String path, Instant createdAt, boolean disabled, Instant disabledUntil) {
+
+  /**
+   * Finds the hooks. Each subgroup and each project costs a request, so they are searched only if
+   * the group has no hook and no project is named.
+   *
+   * @param problems receives a line for each inaccessible project
+   */
+  static List<GitLabHook> find(
+      GitLabApi api, String org, List<String> projects, Consumer<String> problems) {
+    // The free plan has no group hooks, and only an owner may list them.
+    Consumer<String> ignore = error -> {};
+    List<GitLabHook> hooks = list(api, api.group(), org, ignore);
+    if (hooks.isEmpty() && projects.isEmpty()) {
+      api.list(api.group() + "/descendant_groups")
+          .forEach(group -> hooks.addAll(list(api, "/groups/" + id(group, "/id"), org, ignore)));
+      for (JsonNode project : api.projects()) {
+        if (!project.path("archived").asBoolean()) {
+          hooks.addAll(list(api, "/projects/" + id(project, "/id"), org, problems));
+        }
+      }
+    }
+    projects.forEach(name -> hooks.addAll(list(api, api.project(name), org, problems)));
+    if (hooks.isEmpty()) {
+      problems.accept(
+          "found no hook whose URL ends with /webhooks/gitlab/"
+              + org
+              + "; add one, or give the token the role Maintainer, or Owner for a group's hook");
+    }
+    return hooks;
+  }
+
+  private static List<GitLabHook> list(
+      GitLabApi api, String owner, String org, Consumer<String> errors) {
+    List<GitLabHook> hooks = new ArrayList<>();
+    Hook.catchPermanentError(
+        errors,
+        () ->
+            api.list(owner + "/hooks")
+                .filter(hook -> Hook.pointsAt(GitLabProvider.NAME, org, hook))
+                .forEach(hook -> hooks.add(of(owner, hook))));
+    return hooks;
+  }
+
+  private static GitLabHook of(String owner, JsonNode hook) {
+    String name = Long.toString(id(hook, "/id"));
+    return new GitLabHook(
+        name,
+        owner + "/hooks/" + name,
+        time(hook, "/created_at"),
+        hook.path("alert_status").asText().endsWith("disabled"),
+        hook.hasNonNull("disabled_until") ? time(hook, "/disabled_until") : Instant.EPOCH);
+  }
+}

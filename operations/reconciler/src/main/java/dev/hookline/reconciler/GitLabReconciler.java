@@ -1,0 +1,142 @@
+package dev.hookline.reconciler;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.provider.gitlab.GitLabProvider;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitLabApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Reconciles the hooks of a GitLab group once. It sends the logged bodies to the gateway itself.
+ * GitLab resends only five deliveries a minute, and a resent push would get the wrong time.
+ */
+public final class GitLabReconciler {
+  /** For entries that GitLab logs out of order. */
+  private static final Duration OVERLAP = Duration.ofMinutes(5);
+
+  private final GitLabApi api;
+  private final String org;
+  private final ClickHouseClient writer;
+  private final Predicate<OutgoingDelivery> gateway;
+  private final List<String> problems = new ArrayList<>();
+  private final Set<String> sent = new HashSet<>();
+  private long compared;
+
+  /**
+   * Prepares one run.
+   *
+   * @param gateway blocks until the gateway has accepted a delivery; false if it refuses the body
+   */
+  public GitLabReconciler(
+      GitLabApi api, String org, ClickHouseClient writer, Predicate<OutgoingDelivery> gateway) {
+    this.api = api;
+    this.org = org;
+    this.writer = writer;
+    this.gateway = gateway;
+  }
+
+  /**
+   * Finds missed deliveries and sends them.
+   *
+   * @param projects whose own hooks are always checked
+   * @param job is awaited first, because a delivery that timed out may still be in Kafka
+   */
+  public Reconciler.Result run(List<String> projects, JobWait job) throws InterruptedException {
+    ping();
+    Instant until = api.now().minus(ListedDelivery.GRACE);
+    job.await();
+    for (GitLabHook hook : GitLabHook.find(api, org, projects, problems::add)) {
+      try {
+        reconcile(hook, until);
+      } catch (ApiException e) {
+        String advice = e.status() == 404 ? "; reconcile needs GitLab 17.3 or later" : "";
+        problems.add("hook " + hook.name() + ": " + e.getMessage() + advice);
+        if (!e.isPermanent()) {
+          ping();
+        }
+      }
+    }
+    return new Reconciler.Result(compared, sent.size(), problems);
+  }
+
+  /** Reads GitLab's time, and ends the run if GitLab is down. */
+  private void ping() {
+    api.get(api.group() + "?with_projects=false");
+  }
+
+  private void reconcile(GitLabHook hook, Instant until) {
+    HookLog log = new HookLog(writer, org, GitLabProvider.NAME, hook.name());
+    Instant keptFrom = api.now().minus(api.deliveryRetention());
+    Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
+    // A check is written after its deliveries were sent, so earlier entries are not needed again.
+    Instant since = lastCheck.map(HookLog.Check::until).orElse(keptFrom).minus(OVERLAP);
+    GitLabEventLog events = new GitLabEventLog(api, hook, since);
+    for (var batch = events.nextBatch(); !batch.isEmpty(); batch = events.nextBatch()) {
+      batch.removeIf(delivery -> delivery.deliveredAt().isAfter(until));
+      if (!batch.isEmpty()) {
+        recover(log, batch);
+      }
+    }
+    reportUnrecovered(log, keptFrom);
+    if (hook.disabled()) {
+      problems.add(
+          "GitLab has disabled %s; send a test request in its settings. After 7 days, 'hookline import gitlab' fills the gap"
+              .formatted(hook.path()));
+      return;
+    }
+    Instant from =
+        lastCheck
+            .map(HookLog.Check::from)
+            .orElse(Collections.max(List.of(keptFrom, hook.createdAt())));
+    Optional<GitLabEventLog.Gap> gap = events.gap();
+    if (gap.isPresent() && gap.get().end().getEpochSecond() > from.getEpochSecond()) {
+      from = gap.get().end().truncatedTo(ChronoUnit.SECONDS);
+      problems.add(
+          "hook %s may lack events before %s, because %s; 7 days after that time, run 'hookline import gitlab'"
+              .formatted(hook.name(), from, gap.get().reason()));
+    }
+    if (from.isBefore(until)) {
+      log.addCheck(from, until, keptFrom);
+    }
+  }
+
+  private void recover(HookLog log, List<GitLabDelivery> batch) {
+    compared += batch.size();
+    List<GitLabDelivery> missing = new GitLabArrivals(writer, org).missing(batch);
+    // A delivery that an earlier run could not send may have been resent by hand, with another id.
+    Set<String> arrived = new HashSet<>(log.missingSince(Instant.EPOCH));
+    missing.forEach(delivery -> arrived.remove(delivery.eventId()));
+    log.add("arrived", batch.stream().filter(entry -> arrived.contains(entry.eventId())).toList());
+    log.add("found", missing);
+    for (GitLabDelivery delivery : missing) {
+      if (!delivery.acknowledged()
+          && !delivery.eventType().isEmpty()
+          && !sent.contains(delivery.eventId())
+          && gateway.test(delivery.recovered(org))) {
+        sent.add(delivery.eventId());
+      }
+    }
+    log.add(
+        "redelivered", missing.stream().filter(entry -> sent.contains(entry.eventId())).toList());
+  }
+
+  private void reportUnrecovered(HookLog log, Instant keptFrom) {
+    long count = log.missingSince(keptFrom).stream().filter(id -> !sent.contains(id)).count();
+    if (count > 0) {
+      problems.add(
+          ("hook %s: %s deliveries are too large, have a custom template, or got a 2xx but are not stored;"
+                  + " see v_missed_deliveries, and run 'hookline audit'")
+              .formatted(log.hook(), count));
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.hookline.reconciler;
+
+import static dev.hookline.reconciler.api.ApiFields.id;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitHubApi;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A webhook at GitHub that points at this organisation.
+ *
+ * @param name its id, or {@code app}; it stays when a repository is renamed
+ * @param path in the API
+ * @param createdAt the epoch if GitHub does not report it
+ */
+record Hook(String name, String path, Instant createdAt) {
+
+  /**
+   * Finds the hooks. The hooks of each repository cost a request, so they are searched only if
+   * repositories are named or there is no other hook.
+   *
+   * @param problems receives a line for each inactive hook and each inaccessible repository
+   */
+  static List<Hook> find(
+      GitHubApi api, String org, List<String> repositories, Consumer<String> problems) {
+    List<Hook> hooks = new ArrayList<>();
+    // A token often has permission for one kind of hook only.
+    List<String> errors = new ArrayList<>();
+    catchPermanentError(
+        errors::add, () -> hooks.addAll(list(api, api.organisation(), org, problems)));
+    if (api.installation().isPresent()) {
+      catchPermanentError(
+          errors::add,
+          () -> {
+            if (pointsAt(GitHubProvider.NAME, org, api.get("/app/hook/config"))) {
+              hooks.add(new Hook("app", "/app/hook", Instant.EPOCH));
+            }
+          });
+    }
+    for (String name :
+        hooks.isEmpty() && repositories.isEmpty() ? api.repositories() : repositories) {
+      catchPermanentError(
+          problems, () -> hooks.addAll(list(api, api.repository(name), org, problems)));
+    }
+    if (hooks.isEmpty()) {
+      errors.forEach(problems);
+      problems.accept(
+          "found no active hook whose URL ends with /webhooks/github/"
+              + org
+              + "; add one, or give the token the permission Webhooks");
+    }
+    return hooks;
+  }
+
+  private static List<Hook> list(
+      GitHubApi api, String owner, String org, Consumer<String> problems) {
+    List<Hook> hooks = new ArrayList<>();
+    for (JsonNode hook :
+        api.list(owner + "/hooks")
+            .filter(found -> pointsAt(GitHubProvider.NAME, org, found.path("config")))
+            .toList()) {
+      String name = Long.toString(id(hook, "/id"));
+      if (hook.path("active").asBoolean()) {
+        hooks.add(new Hook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
+      } else {
+        problems.accept(
+            "hook %s of %s is inactive; activate it, then run 'hookline import github'"
+                .formatted(name, owner));
+      }
+    }
+    return hooks;
+  }
+
+  static boolean pointsAt(String source, String org, JsonNode config) {
+    return config.path("url").asText().matches(".*/webhooks/" + source + "/" + org + "/?(\\?.*)?");
+  }
+
+  static void catchPermanentError(Consumer<String> errors, Runnable request) {
+    try {
+      request.run();
+    } catch (ApiException e) {
+      if (!e.isPermanent()) {
+        throw e;
+      }
+      errors.accept(e.getMessage());
+    }
+  }
+}

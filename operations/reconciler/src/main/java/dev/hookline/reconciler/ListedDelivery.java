@@ -1,0 +1,63 @@
+package dev.hookline.reconciler;
+
+import static dev.hookline.reconciler.api.ApiFields.id;
+import static dev.hookline.reconciler.api.ApiFields.text;
+import static dev.hookline.reconciler.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * All attempts of GitHub to deliver one event to one hook.
+ *
+ * @param eventId the event's id
+ * @param attemptId the id of the newest attempt
+ * @param eventType such as {@code push}
+ * @param deliveredAt time of the oldest attempt
+ * @param last time of the newest attempt
+ * @param attempts their number
+ * @param acknowledged whether any attempt got a 2xx
+ */
+record ListedDelivery(
+    String eventId,
+    long attemptId,
+    String eventType,
+    Instant deliveredAt,
+    Instant last,
+    int attempts,
+    boolean acknowledged)
+    implements HookLog.Entry {
+  /** GitHub's lists lag, and a throttled delivery is only delayed. */
+  static final Duration GRACE = Duration.ofMinutes(10);
+
+  private static final int MAX_DOUBLINGS = 5;
+
+  static ListedDelivery of(JsonNode attempt) {
+    Instant at = time(attempt, "/delivered_at");
+    return new ListedDelivery(
+        text(attempt, "/guid"),
+        id(attempt, "/id"),
+        text(attempt, "/event"),
+        at,
+        at,
+        1,
+        attempt.path("status_code").asInt() / 100 == 2);
+  }
+
+  ListedDelivery withOlder(ListedDelivery older) {
+    return new ListedDelivery(
+        eventId,
+        attemptId,
+        eventType,
+        older.deliveredAt,
+        last,
+        attempts + older.attempts,
+        acknowledged || older.acknowledged);
+  }
+
+  /** Returns whether the last attempt is 10, 20, 40 … minutes old. */
+  boolean isDue(Instant now) {
+    return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);
+  }
+}

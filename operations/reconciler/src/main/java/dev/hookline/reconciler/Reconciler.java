@@ -1,0 +1,171 @@
+package dev.hookline.reconciler;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.provider.EventKey;
+import dev.hookline.provider.github.GitHubKeys;
+import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.ApiFields;
+import dev.hookline.reconciler.api.GitHubApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reconciles an organisation's hooks at GitHub once. A redelivery keeps its id, so a redundant
+ * redelivery is deduplicated.
+ */
+public final class Reconciler {
+  /** For entries that GitHub lists late, and for clock skew. */
+  private static final Duration OVERLAP = Duration.ofHours(1);
+
+  /** GitHub recommends this delay between two POSTs. */
+  private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
+
+  private static final int MAX_CONSECUTIVE_ERRORS = 10;
+  private static final EventKeys KEYS = new EventKeys(GitHubProvider.NAME);
+
+  private final GitHubApi api;
+  private final String org;
+  private final ClickHouseClient writer;
+  private final Sleeper sleeper;
+  private final List<String> problems = new ArrayList<>();
+  private final Set<String> redelivered = new HashSet<>();
+  private long compared;
+
+  /**
+   * The result of a run.
+   *
+   * @param compared deliveries in the provider's lists
+   * @param redelivered redeliveries requested from GitHub, or sent for GitLab
+   * @param problems what an operator has to fix, a line each
+   */
+  public record Result(long compared, int redelivered, List<String> problems) {}
+
+  /** Prepares one run. */
+  public Reconciler(GitHubApi api, String org, ClickHouseClient writer, Sleeper sleeper) {
+    this.api = api;
+    this.org = org;
+    this.writer = writer;
+    this.sleeper = sleeper;
+  }
+
+  /**
+   * Finds missed deliveries and requests their redelivery, without waiting for them.
+   *
+   * @param repositories whose own hooks are always checked
+   */
+  public Result run(List<String> repositories) {
+    for (Hook hook : Hook.find(api, org, repositories, problems::add)) {
+      try {
+        HookLog log = new HookLog(writer, org, GitHubProvider.NAME, hook.name());
+        redeliver(hook, log, compare(hook, log));
+      } catch (ApiException e) {
+        problems.add("hook " + hook.name() + ": " + e.getMessage());
+      }
+    }
+    return new Result(compared, redelivered.size(), problems);
+  }
+
+  /** Records and returns the deliveries that have no event. */
+  private List<ListedDelivery> compare(Hook hook, HookLog log) {
+    Instant until = api.now().minus(ListedDelivery.GRACE);
+    Instant keptFrom = api.now().minus(api.deliveryRetention());
+    Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
+    Instant from = lastCheck.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
+    Map<String, ListedDelivery> listed = new HashMap<>();
+    api.list(hook.path() + "/deliveries")
+        .takeWhile(attempt -> !ApiFields.time(attempt, "/delivered_at").isBefore(from))
+        // An App's list has the deliveries of all its installations.
+        .filter(
+            attempt ->
+                !hook.name().equals("app")
+                    || attempt.path("installation_id").asLong() == api.installation().orElseThrow())
+        .map(ListedDelivery::of)
+        .forEach(attempt -> listed.merge(attempt.eventId(), attempt, ListedDelivery::withOlder));
+    listed.values().removeIf(delivery -> delivery.deliveredAt().isAfter(until));
+    compared += listed.size();
+    log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
+    // The check comes last: without its missed deliveries it would report the period as complete.
+    log.add("found", listed.values());
+    log.addCheck(
+        lastCheck
+            .map(HookLog.Check::from)
+            .orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
+        until,
+        keptFrom);
+    return log.missingSince(Instant.EPOCH).stream()
+        .map(listed::get)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  private void redeliver(Hook hook, HookLog log, List<ListedDelivery> missing) {
+    if (missing.isEmpty()) {
+      return;
+    }
+    long acknowledged = missing.stream().filter(ListedDelivery::acknowledged).count();
+    if (acknowledged > 0) {
+      problems.add(
+          ("hook %s: %s deliveries got a 2xx but are not stored yet, so a redelivery would not help;"
+                  + " run 'hookline status' and 'hookline audit'")
+              .formatted(hook.name(), acknowledged));
+    }
+    EventKeyMatcher imported =
+        EventKeyMatcher.importedSince(
+            writer, org, KEYS, missing.get(0).deliveredAt().minus(OVERLAP));
+    int consecutiveErrors = 0;
+    for (ListedDelivery delivery : missing) {
+      if (delivery.acknowledged()
+          || !delivery.isDue(api.now())
+          || redelivered.contains(delivery.eventId())) {
+        continue;
+      }
+      try {
+        redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, log);
+        consecutiveErrors = 0;
+      } catch (ApiException e) {
+        // A delivery that has just expired must not block the remaining deliveries.
+        if (!e.isPermanent() || ++consecutiveErrors == MAX_CONSECUTIVE_ERRORS) {
+          throw e;
+        }
+        problems.add("hook " + hook.name() + ": " + e.getMessage());
+      }
+    }
+  }
+
+  private void redeliver(
+      String path, ListedDelivery delivery, EventKeyMatcher imported, HookLog log) {
+    if (wasImported(path, delivery.eventType(), imported)) {
+      log.add("arrived", List.of(delivery));
+    } else {
+      api.post(path + "/attempts");
+      redelivered.add(delivery.eventId());
+      log.add("redelivered", List.of(delivery));
+      sleeper.sleepOrFail(REDELIVERY_DELAY);
+    }
+  }
+
+  /**
+   * Returns whether the delivery's event was imported. An imported event has another id, so a
+   * redelivery would count twice.
+   */
+  private boolean wasImported(String path, String eventType, EventKeyMatcher imported) {
+    if (imported.isEmpty() || !GitHubKeys.covers(eventType)) {
+      return false;
+    }
+    JsonNode payload = api.get(path).at("/request/payload");
+    List<EventKey> keys = KEYS.of(eventType, payload.toString());
+    return !keys.isEmpty() && !imported.add(keys.get(0));
+  }
+}

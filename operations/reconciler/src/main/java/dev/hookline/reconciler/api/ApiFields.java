@@ -1,0 +1,67 @@
+package dev.hookline.reconciler.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Pattern;
+
+/**
+ * Reads required fields of a response. Each method throws a permanent {@link ApiException} if its
+ * field is missing.
+ */
+public final class ApiFields {
+  private static final Pattern OFFSET_WITHOUT_COLON = Pattern.compile("([+-]\\d\\d)(\\d\\d)$");
+
+  private ApiFields() {}
+
+  /** Returns the text or number at a JSON pointer. */
+  public static String text(JsonNode node, String pointer) {
+    String text = node.at(pointer).asText("");
+    if (text.isEmpty()) {
+      throw ApiException.permanent("a response lacks the field " + pointer);
+    }
+    return text;
+  }
+
+  /** Returns the id at a JSON pointer, written as a number or as text. */
+  public static long id(JsonNode node, String pointer) {
+    long id = node.at(pointer).asLong();
+    if (id <= 0) {
+      throw ApiException.permanent("a response has no id in the field " + pointer);
+    }
+    return id;
+  }
+
+  /** Returns the time at a JSON pointer, as GitHub or Jira write it. */
+  public static Instant time(JsonNode node, String pointer) {
+    try {
+      return OffsetDateTime.parse(
+              OFFSET_WITHOUT_COLON.matcher(text(node, pointer)).replaceFirst("$1:$2"))
+          .toInstant();
+    } catch (DateTimeParseException e) {
+      throw ApiException.permanent("a response has no time in the field " + pointer);
+    }
+  }
+
+  /**
+   * Returns whether the time at a pointer is before a limit. A missing time gives false instead of
+   * an exception, so it ends no list.
+   */
+  public static boolean isBefore(JsonNode node, String pointer, Instant limit) {
+    try {
+      return time(node, pointer).isBefore(limit);
+    } catch (ApiException e) {
+      return false;
+    }
+  }
+
+  /** Returns a deep copy of an object. */
+  public static ObjectNode copy(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      return object.deepCopy();
+    }
+    throw ApiException.permanent("a response has " + node.getNodeType() + " instead of an object");
+  }
+}

@@ -1,0 +1,13 @@
+package dev.hookline.reconciler.api;
+
+import dev.hookline.testsupport.docs.ConfigurationPage;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class ApiConfigTest {
+  @Test
+  void theReferenceListsEverySetting() throws IOException {
+    ConfigurationPage.assertDocuments(
+        "docs/reference/command-settings.md", "Providers' APIs", ApiConfig.class);
+  }
+}
