@@ -38,6 +38,7 @@
     <module>operations/maintenance</module>
     <module>operations/reconciler</module>
     <module>operations/alerts</module>
+    <module>operations/panels</module>
 
     <module>common/model</module>
     <module>common/providers</module>
@@ -62,7 +63,7 @@
     <!-- The layers. Each lists the modules that its members may use outside their tests. -->
     <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
     <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
-    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:alerts,dev.hookline:audit,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
+    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
     <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
     <layer.dev>dev.hookline</layer.dev>
     <!-- A module outside common/ names its layer here. The enforcer checks it. -->
@@ -141,6 +142,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
@@ -519,7 +521,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use common/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

@@ -20,6 +20,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId></dependency>

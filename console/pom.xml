@@ -18,6 +18,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

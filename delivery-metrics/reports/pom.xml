@@ -18,6 +18,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>

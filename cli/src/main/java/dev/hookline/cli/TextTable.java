@@ -1,6 +1,6 @@
 package dev.hookline.cli;
 
-import dev.hookline.reports.panel.ResultTable;
+import dev.hookline.panels.ResultTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.hookline.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.panels.ResultTable.Column;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.function.Consumer;

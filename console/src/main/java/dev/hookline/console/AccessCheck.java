@@ -2,7 +2,7 @@ package dev.hookline.console;
 
 import dev.hookline.config.HostCheck;
 import dev.hookline.config.Secret;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.hookline.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

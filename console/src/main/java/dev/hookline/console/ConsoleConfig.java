@@ -5,7 +5,7 @@ import dev.hookline.config.HostCheck;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;

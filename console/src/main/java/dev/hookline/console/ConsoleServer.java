@@ -6,11 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.PanelHeader;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.api.ReadOperation;
-import dev.hookline.reports.panel.PanelHeader;
-import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.setup.ConfiguredSources;
+import dev.hookline.reports.panel.Panels;
 import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -67,7 +68,7 @@ public final class ConsoleServer implements AutoCloseable {
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config);
     StatusApi status = new StatusApi(config);
-    JsonNode pages = JSON.valueToTree(PanelHeader.byPage());
+    JsonNode pages = JSON.valueToTree(PanelHeader.byPage(Panels.all().values()));
     var routes = javalin.routes;
     routes.before(
         request -> {

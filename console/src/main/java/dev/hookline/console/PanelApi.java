@@ -2,22 +2,25 @@ package dev.hookline.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.OrganisationReader;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.TableSummary;
+import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PanelResult;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.Assumptions;
-import dev.hookline.reports.setup.ConfiguredSources;
 import dev.hookline.reports.setup.Setup;
-import dev.hookline.reports.table.TableSummaries;
-import dev.hookline.reports.table.TableSummary;
 import dev.hookline.reports.trace.ChangeState;
 import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
@@ -79,7 +82,7 @@ final class PanelApi {
       Set<String> services) {}
 
   /** A panel's rows, and the filter in words. */
-  record PanelAnswer(String filter, ResultTable table) {}
+  record PanelAnswer(String filter, PanelResult table) {}
 
   /** A search result, and the tag that the page shows for each state of a change. */
   record SearchAnswer(
@@ -100,7 +103,7 @@ final class PanelApi {
     String first =
         Stream.of(withEvents, connected, orgs).flatMap(Collection::stream).findFirst().orElse("");
     String org = parameters.getOrDefault("org", first);
-    Set<String> sources = new TreeSet<>(names.sources(org));
+    Set<String> sources = new TreeSet<>(new OrganisationReader(names.clickhouse()).sources(org));
     sources.addAll(configured.connected(org));
     return new Choices(
         org,
@@ -125,7 +128,7 @@ final class PanelApi {
   PanelAnswer panel(Map<String, String> parameters) {
     Panel panel = named(parameters, Panels.all());
     PanelFilter filter = PanelFilter.parse(parameters, names, Instant.now());
-    return new PanelAnswer(filter.toString(), reader.panel(panel, filter));
+    return new PanelAnswer(filter.toString(), reader.panelWithWarnings(panel, filter));
   }
 
   ExplanationResult explain(Map<String, String> parameters) {
@@ -152,16 +155,17 @@ final class PanelApi {
   }
 
   ResultTable latestEvents(Map<String, String> parameters) {
-    Instant now = Instant.now();
-    return reader.latestEvents(
-        PanelFilter.parse(parameters, names, now),
-        parameters.getOrDefault("source", ""),
-        parameters.getOrDefault("type", ""),
-        now);
+    PanelFilter filter = PanelFilter.parse(parameters, names, Instant.now());
+    return new EventLog(names.clickhouse(), filter.org())
+        .latest(
+            filter.range(),
+            parameters.getOrDefault("source", ""),
+            parameters.getOrDefault("type", ""),
+            people);
   }
 
   List<TableSummary> tables(Map<String, String> parameters) {
-    return new TableSummaries(names.clickhouse()).read(required(parameters, "org"));
+    return new TableSummaryReader(names.clickhouse()).read(required(parameters, "org"));
   }
 
   /** Reads the page of one of the {@link #TRACE_PAGES}. */
@@ -186,11 +190,8 @@ final class PanelApi {
           "Payloads are hidden. They need 'people: visible' in the console's settings,"
               + " or a user in its 'signOn.peopleGroup'.");
     }
-    return reader
-        .payload(
-            required(parameters, "org"),
-            required(parameters, "source"),
-            required(parameters, "event"))
+    return new EventLog(names.clickhouse(), required(parameters, "org"))
+        .payload(required(parameters, "source"), required(parameters, "event"))
         .orElseThrow(
             () ->
                 new NotFoundResponse(
@@ -198,7 +199,8 @@ final class PanelApi {
   }
 
   private static <T> T named(Map<String, String> parameters, Map<String, T> known) {
-    return known.get(KnownNames.validate("name", required(parameters, "name"), known.keySet()));
+    return known.get(
+        ParameterException.requireKnown("name", required(parameters, "name"), known.keySet()));
   }
 
   private static String required(Map<String, String> parameters, String name) {

@@ -1,6 +1,6 @@
 package dev.hookline.console;
 
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

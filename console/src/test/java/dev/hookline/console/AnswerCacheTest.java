@@ -1,6 +1,6 @@
 package dev.hookline.console;
 
-import static dev.hookline.reports.panel.PeopleVisibility.HIDDEN;
+import static dev.hookline.panels.PeopleVisibility.HIDDEN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

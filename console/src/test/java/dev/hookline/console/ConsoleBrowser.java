@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.HtmlReport;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.testsupport.browser.Browser;

@@ -4,7 +4,7 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.time.DayOfWeek;

@@ -2,8 +2,8 @@ package dev.hookline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.setup.ConfiguredSources;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;

@@ -3,13 +3,13 @@ package dev.hookline.console;
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.Panel;
-import dev.hookline.reports.panel.PanelHeader;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.PanelHeader;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.time.DayOfWeek;
@@ -33,7 +33,7 @@ abstract class PanelChecks {
   }
 
   static Stream<String> pages() {
-    return PanelHeader.byPage().keySet().stream();
+    return PanelHeader.byPage(Panels.all().values()).keySet().stream();
   }
 
   @ParameterizedTest
@@ -42,7 +42,7 @@ abstract class PanelChecks {
     console.open("page=" + page);
 
     Panels.all().values().stream()
-        .filter(panel -> panel.page().equals(page) && panel.chart() != Panel.Chart.FINDINGS)
+        .filter(panel -> panel.page().equals(page) && !panel.chart().equals("findings"))
         .forEach(this::assertShown);
     assertThat(
             browser.strings(
@@ -266,7 +266,7 @@ abstract class PanelChecks {
             .map(row -> row.stream().map(Cell::text).toList())
             .dropWhile(row -> String.join(" ", row).matches("[\\d-]{10}( [0–])+"))
             .toList();
-    if (panel.chart() == Panel.Chart.VALUE) {
+    if (panel.chart().equals(Panels.VALUE_CHART)) {
       assertThat(browser.texts(card + " strong"))
           .zipSatisfy(rows, (shown, row) -> assertText(panel, shown, row.get(1)));
       assertThat(browser.texts(card + " .counts").get(0))

@@ -3,7 +3,7 @@ package dev.hookline.console;
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.util.List;

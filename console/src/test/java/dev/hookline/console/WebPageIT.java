@@ -4,7 +4,7 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.schema.MigratedDatabase;

@@ -1,6 +1,7 @@
 -- title: DORA metrics
 -- order: 110
 -- chart: value
+-- result: dora-summary
 -- about: How fast changes reach production, and how often they fail. A difference from the previous period may be chance: only a colour marks a finding. A faded bar is a period that has not ended. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or a deployment during a failure. The recovery time and the rework rate are never tested for a shift.
 SELECT
     span, deployments, lead_time_median_seconds, change_failure_rate, recovery_median_seconds, rework_rate,

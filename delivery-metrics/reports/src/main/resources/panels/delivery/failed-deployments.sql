@@ -1,6 +1,7 @@
 -- title: Failed deployments
 -- order: 160
 -- chart: table
+-- fold: early
 -- about: Deployments that needed intervention, the newest first. Only known failures in production are listed. If an incident names no deployment, it is linked to the last deployment before it.
 -- explains: change-failure-rate
 SELECT

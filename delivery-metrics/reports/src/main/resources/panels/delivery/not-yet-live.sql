@@ -1,6 +1,7 @@
 -- title: Merged, not yet live
 -- order: 145
 -- chart: table
+-- fold: early
 -- about: Changes that wait for a deployment now, the oldest first. No known production deployment contains them. The time range does not apply. Reverted changes and services that never deployed are left out. If a change waits for several services, the last deployment shown is the oldest of theirs.
 WITH (
     SELECT mapFromArrays(groupArray(service), groupArray(at))

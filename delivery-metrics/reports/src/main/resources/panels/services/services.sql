@@ -1,6 +1,8 @@
 -- title: Services
 -- order: 184
 -- chart: table
+-- result: dora-table
+-- warnings: shown
 -- about: The DORA metrics of each service. A colour marks a finding of the last 26 weeks. The recovery time and the rework rate are never tested for a shift. Point at a value for its counts, or download the CSV file. Each trend has its own scale, and a faded bar is a period that has not ended. Rework is an unplanned deployment: a rollback, a revert, a hotfix, or a deployment during a failure. A change of several services counts for each, with that service's lead time.
 WITH (SELECT groupArray(service) FROM internal_silent_clones(org = {org:String}, repo_id = {repo_id:UInt64})) AS silent_clones
 SELECT

@@ -1,6 +1,8 @@
 -- title: Teams
 -- order: 186
 -- chart: table
+-- result: dora-table
+-- notes: below
 -- about: The DORA metrics of each team. A change counts for the team of its author, or else of its service. A deployment counts for the team of its service, or else of most of its changes. Each counts once, so the teams and "no team" add up to the organisation. Teams do different work: compare each with its own past.
 SELECT
     name AS team,

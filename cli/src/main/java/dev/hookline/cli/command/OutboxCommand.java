@@ -12,7 +12,7 @@ import dev.hookline.outbox.MessageState;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxAdmin.Selection;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.panels.ResultTable.Column;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;

@@ -16,7 +16,7 @@ import dev.hookline.maintenance.rejects.RejectFilter;
 import dev.hookline.maintenance.rejects.RejectRow;
 import dev.hookline.maintenance.rejects.RejectTable;
 import dev.hookline.maintenance.rejects.Replay;
-import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.panels.ResultTable.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

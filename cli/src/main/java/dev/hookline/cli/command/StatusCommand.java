@@ -13,7 +13,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
-import dev.hookline.reports.table.TableSummaries;
+import dev.hookline.panels.TableSummaryReader;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -75,7 +75,9 @@ public final class StatusCommand extends JsonCommand {
   private static void warnOfUnreadablePayloads(Status status, Installation installation) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
-        new TableSummaries(installation.auditor()).unreadablePayloads().forEach(status::addWarning);
+        new TableSummaryReader(installation.auditor())
+            .unreadablePayloads()
+            .forEach(status::addWarning);
       } catch (HooklineException e) {
         status.addWarning("the typed tables are unknown: " + e.getMessage());
       }

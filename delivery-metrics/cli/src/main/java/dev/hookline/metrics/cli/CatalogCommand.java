@@ -14,14 +14,14 @@ import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.metrics.cli.catalog.CatalogCheck;
 import dev.hookline.metrics.cli.catalog.CatalogTable;
 import dev.hookline.metrics.cli.catalog.SetupText;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;
-import dev.hookline.reports.setup.ConfiguredSources;
 import dev.hookline.reports.setup.Setup;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -150,7 +150,7 @@ public final class CatalogCommand {
     try {
       String name = defaultsToConfigured ? known.iterator().next() : org;
       filter = PanelFilter.parse(Map.of("org", name, "from", from), names, Instant.now());
-      KnownNames.validate("org", filter.org(), known);
+      ParameterException.requireKnown("org", filter.org(), known);
     } catch (ParameterException e) {
       throw HooklineException.error("--" + e.getMessage(), e);
     }

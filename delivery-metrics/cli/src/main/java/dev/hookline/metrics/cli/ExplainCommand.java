@@ -9,13 +9,13 @@ import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.Explanation;
 import dev.hookline.reports.panel.ExplanationResult;
-import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +64,7 @@ public final class ExplainCommand extends JsonCommand {
     }
     Explanation explanation =
         Panels.explanations()
-            .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
+            .get(ParameterException.requireKnown("metric", metric, Panels.explanations().keySet()));
     Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");

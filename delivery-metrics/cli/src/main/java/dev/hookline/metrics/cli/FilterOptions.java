@@ -2,10 +2,10 @@ package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ParameterException;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.setup.ConfiguredSources;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -95,7 +95,7 @@ final class FilterOptions {
                   .formatted(org, org)
               + " shows how to send one");
     }
-    KnownNames.validate("org", org, withEvents);
+    ParameterException.requireKnown("org", org, withEvents);
   }
 
   private static void requireSupported(String option, String value, boolean supported) {

@@ -9,14 +9,14 @@ import dev.hookline.cli.TextTable;
 import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.Panel;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.panel.Warnings.Warning;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +57,7 @@ public final class PanelCommand extends JsonCommand {
       terminal.result(object("panels", panels.keySet()));
       return ExitCode.OK;
     }
-    Panel panel = panels.get(KnownNames.validate("panel", name, panels.keySet()));
+    Panel panel = panels.get(ParameterException.requireKnown("panel", name, panels.keySet()));
     Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
@@ -70,11 +70,8 @@ public final class PanelCommand extends JsonCommand {
       terminal.printTable(TextTable.of(table), "no data");
       // On the page, a chart of delivery stands below the notes of the DORA metrics.
       boolean isChartOfDelivery =
-          panel.chart() != Panel.Chart.VALUE && panel.page().equals("delivery");
-      List<Warning> warnings =
-          panel.chart() == Panel.Chart.VALUE
-              ? table.warnings()
-              : reader.warnings(panel, panelFilter);
+          !panel.chart().equals(Panels.VALUE_CHART) && panel.page().equals("delivery");
+      List<Warning> warnings = reader.warnings(panel, panelFilter);
       List<String> doraNotes = isChartOfDelivery ? reader.notes(panelFilter) : List.of();
       List<String> notes = new ArrayList<>(findings(table));
       notes.addAll(table.notes());

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PanelResult;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
 
 /** Gives the panel dora a stable shape. */
 final class DoraAnswer {
@@ -17,18 +17,18 @@ final class DoraAnswer {
   private DoraAnswer() {}
 
   static ObjectNode read(ClickHouseClient clickhouse, PanelFilter filter) {
-    ResultTable table =
+    PanelResult result =
         new PanelReader(clickhouse, PeopleVisibility.HIDDEN)
-            .panel(Panels.all().get("dora"), filter);
+            .panelWithWarnings(Panels.all().get("dora"), filter);
     ObjectNode answer = JsonNodeFactory.instance.objectNode();
     answer.put("from", filter.from().toString());
     answer.put("to", filter.to().toString());
-    answer.put("previous_from", filter.previousFrom().toString());
+    answer.put("previous_from", filter.range().previousFrom().toString());
     ArrayNode metrics = answer.putArray("metrics");
-    table.toJson().get("rows").forEach(row -> metrics.add(metric(row)));
+    result.table().toJson().get("rows").forEach(row -> metrics.add(metric(row)));
     ArrayNode warnings = answer.putArray("warnings");
-    table.notes().forEach(warnings::add);
-    table.warnings().forEach(warning -> warnings.add(warning.line()));
+    result.table().notes().forEach(warnings::add);
+    result.warnings().forEach(warning -> warnings.add(warning.line()));
     return answer;
   }
 

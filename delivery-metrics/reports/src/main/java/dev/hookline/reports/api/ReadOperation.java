@@ -7,11 +7,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactProgress;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,17 +81,17 @@ public enum ReadOperation {
   /**
    * Reads the answer.
    *
-   * @throws dev.hookline.reports.panel.ParameterException if a parameter is invalid or unknown. A
-   *     misspelt filter must not give the numbers of the whole organisation
+   * @throws dev.hookline.panels.ParameterException if a parameter is invalid or unknown. A misspelt
+   *     filter must not give the numbers of the whole organisation
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
    */
   public ObjectNode answer(ClickHouseClient clickhouse, Map<String, String> arguments) {
     arguments
         .keySet()
-        .forEach(name -> KnownNames.validate("parameter", name, parameters().keySet()));
+        .forEach(name -> ParameterException.requireKnown("parameter", name, parameters().keySet()));
     KnownNames names = new KnownNames(clickhouse);
     if (!arguments.getOrDefault("org", "").isEmpty()) {
-      KnownNames.validate("org", arguments.get("org"), names.organisations());
+      ParameterException.requireKnown("org", arguments.get("org"), names.organisations());
     }
     Instant now = Instant.now();
     PanelFilter filter = PanelFilter.parse(arguments, names, now);

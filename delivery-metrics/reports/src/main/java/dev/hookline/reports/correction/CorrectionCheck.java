@@ -4,7 +4,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Correction;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

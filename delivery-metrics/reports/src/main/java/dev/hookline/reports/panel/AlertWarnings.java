@@ -3,8 +3,9 @@ package dev.hookline.reports.panel;
 import static dev.hookline.reports.panel.SourceWarnings.warning;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.panel.Warnings.Warning;
-import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.setup.AlertAssumptions;
 import dev.hookline.reports.setup.Assumption;
 import dev.hookline.reports.setup.AssumptionList;

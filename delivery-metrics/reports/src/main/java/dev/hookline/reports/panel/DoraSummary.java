@@ -6,6 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.clients.Numbers;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.Headline.Measurement;
 import java.time.Instant;
 import java.util.List;
@@ -44,7 +47,7 @@ final class DoraSummary {
       Instant now) {
     this.total = total;
     boolean isCovered =
-        total.path("first_event").asLong() <= filter.previousFrom().getEpochSecond();
+        total.path("first_event").asLong() <= filter.range().previousFrom().getEpochSecond();
     this.previous = isCovered ? previous : NullNode.instance;
     this.trendOfColumn = trendOfColumn;
     this.filter = filter;
@@ -118,7 +121,7 @@ final class DoraSummary {
         explanation.title(),
         explanation.unit(),
         current,
-        measure(metric, previous, days(filter.previousFrom(), filter.from())),
+        measure(metric, previous, days(filter.range().previousFrom(), filter.from())),
         MissingData.of(metric, total).map(missing -> missing.label).orElse(counts(metric, current)),
         trendOfColumn.apply(metric.valueColumn));
   }

@@ -1,11 +1,13 @@
 package dev.hookline.reports.panel;
 
-import static dev.hookline.reports.panel.ColumnUnit.WORKING_SECONDS;
+import static dev.hookline.panels.ColumnUnit.WORKING_SECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.ResultTable.Column;
 import dev.hookline.reports.panel.Headline.Measurement;
-import dev.hookline.reports.panel.ResultTable.Column;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,7 +91,7 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
 
   private List<JsonNode> trend(JsonNode total, String column) {
     JsonNode values = total.path(column + "_trend");
-    return IntStream.range(0, Math.min(MAX_PERIODS, filter.periods().size()))
+    return IntStream.range(0, Math.min(MAX_PERIODS, filter.range().periods().size()))
         .mapToObj(period -> values.has(period) ? values.get(period) : NullNode.instance)
         .toList();
   }

@@ -1,5 +1,8 @@
 package dev.hookline.reports.panel;
 
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.SqlHeader;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,10 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.ResultTable.Column;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.ResultTable.Column;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +34,7 @@ record Headline(
         Column.text("metric"),
         Column.number("value"),
         new Column("counts", "based on", null),
-        new Column("before", "before (" + filter.previousDays() + ")", ColumnUnit.NUMBER),
+        new Column("before", "before (" + filter.range().previousDays() + ")", ColumnUnit.NUMBER),
         new Column("verdict", "finding", null),
         Column.text("trend"));
   }

@@ -2,6 +2,8 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.Headline.Measurement;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +80,9 @@ final class Headlines {
         current,
         isComparable ? measure(column, 1, ALL_PERIODS) : Measurement.UNKNOWN,
         unit == ColumnUnit.NUMBER ? words : current.describe(unit, words) + remark,
-        filter.periods().stream().map(day -> measure(column, 0, day.toString()).value()).toList());
+        filter.range().periods().stream()
+            .map(day -> measure(column, 0, day.toString()).value())
+            .toList());
   }
 
   private Measurement measure(String column, int age, String periodStart) {

@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.factstore.FactProgress;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.PanelHeader;
+import dev.hookline.panels.PeopleVisibility;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -28,7 +31,7 @@ public final class HtmlReport {
       String created,
       List<String> factWarnings,
       Map<String, List<PanelHeader>> pages,
-      Map<String, ResultTable> tables) {}
+      Map<String, PanelResult> tables) {}
 
   private HtmlReport() {}
 
@@ -43,12 +46,12 @@ public final class HtmlReport {
             .read()
             .of(filter.org())
             .warnings(reader.people() == PeopleVisibility.VISIBLE);
-    Map<String, List<PanelHeader>> pages = PanelHeader.byPage();
+    Map<String, List<PanelHeader>> pages = PanelHeader.byPage(Panels.all().values());
     pages.keySet().retainAll(PAGES);
-    Map<String, ResultTable> tables = new LinkedHashMap<>();
+    Map<String, PanelResult> tables = new LinkedHashMap<>();
     for (Panel panel : Panels.all().values()) {
       if (PAGES.contains(panel.page())) {
-        tables.put(panel.name(), reader.panel(panel, filter));
+        tables.put(panel.name(), reader.panelWithWarnings(panel, filter));
       }
     }
     Instant created = Instant.now().truncatedTo(ChronoUnit.SECONDS);

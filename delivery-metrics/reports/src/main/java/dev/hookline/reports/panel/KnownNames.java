@@ -3,8 +3,8 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.config.NearestName;
-import java.util.Collection;
+import dev.hookline.panels.OrganisationReader;
+import dev.hookline.panels.ParameterException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,39 +32,12 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Returns the organisations that have an event. */
   public Set<String> organisations() {
-    // Some events name no account and no repository, such as a ping or an incident.
-    return names(
-        Sql.of(
-            """
-        SELECT DISTINCT org FROM events_by_hour
-        UNION DISTINCT SELECT DISTINCT org FROM accounts
-        UNION DISTINCT SELECT DISTINCT org FROM repositories
-        UNION DISTINCT SELECT DISTINCT org FROM deployment_reports
-        """));
+    return new OrganisationReader(clickhouse).withEvents();
   }
 
-  /** Returns the sources that have an event. */
-  public Set<String> sources(String org) {
-    return names(
-        Sql.of("SELECT DISTINCT source FROM events_by_hour WHERE org = {org:String}")
-            .bind("org", org));
-  }
-
-  /**
-   * Returns the only organisation, as the default for {@code org}.
-   *
-   * @throws ParameterException if there is not exactly one
-   */
+  /** Returns the only organisation, or throws a {@link ParameterException}. */
   public String onlyOrganisation() {
-    Set<String> known = organisations();
-    if (known.size() != 1) {
-      throw new ParameterException(
-          known.isEmpty()
-              ? "org has no default, as there are no events yet; docs/connect/providers.md shows how"
-                  + " to send them"
-              : "org is missing; choose one of " + String.join(", ", known));
-    }
-    return known.iterator().next();
+    return new OrganisationReader(clickhouse).only();
   }
 
   /**
@@ -97,7 +70,7 @@ public record KnownNames(ClickHouseClient clickhouse) {
     String fullName =
         matches.size() == 1 && !ids.containsKey(name)
             ? matches.get(0)
-            : validate("repo", name, ids.keySet());
+            : ParameterException.requireKnown("repo", name, ids.keySet());
     return Map.entry(fullName, ids.get(fullName));
   }
 
@@ -137,26 +110,6 @@ public record KnownNames(ClickHouseClient clickhouse) {
         SELECT concat(source, ':', arrayJoin([login, account_id])) FROM accounts WHERE org = {org:String}
         """;
     return names(Sql.of(query).bind("org", org));
-  }
-
-  /**
-   * Validates that a name is known.
-   *
-   * @param parameter the parameter's name in the error message, such as {@code team}
-   * @return the name
-   * @throws ParameterException with the nearest known name if the name is unknown
-   */
-  public static String validate(String parameter, String name, Collection<String> known) {
-    if (known.contains(name)) {
-      return name;
-    }
-    boolean isShortList = known.size() > 1 && known.size() <= 12;
-    String choices = isShortList ? " Known: " + String.join(", ", known) : "";
-    String advice =
-        NearestName.of(name, known)
-            .map(nearest -> "did you mean " + nearest + "?" + choices)
-            .orElse("there are none yet");
-    throw new ParameterException("%s '%s' is unknown; %s".formatted(parameter, name, advice));
   }
 
   /** Runs a query that selects one column, and returns its sorted values. */

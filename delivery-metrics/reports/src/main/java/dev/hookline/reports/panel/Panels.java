@@ -1,19 +1,53 @@
 package dev.hookline.reports.panel;
 
 import dev.hookline.clients.clickhouse.SqlFiles;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.PanelParser;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Loads every file in {@code /panels} and {@code /explanations}. */
+/**
+ * The files in {@code /panels} and {@code /explanations}, together with the pipeline's panels.
+ *
+ * <p>Beyond what {@link Panel} describes, a query may use the parameters repo_id, team and service,
+ * for which 0 and an empty string mean all. A link column may hold {@code explain:METRIC:SERIES},
+ * which leads to the rows behind a number. There are three more charts:
+ *
+ * <ul>
+ *   <li>{@code stacked-rows}: a horizontal bar for each row, stacked from its columns in seconds.
+ *   <li>{@code value}: single numbers with their trend. {@link Headlines} describes the columns.
+ *   <li>{@code findings}: sentences, each with a small chart. The command line does not show it.
+ * </ul>
+ *
+ * <p>A header may have these further keys:
+ *
+ * <ul>
+ *   <li>{@code result: dora-summary} or {@code dora-table}: the rows are those of {@link
+ *       DoraSummary} or {@link DoraTable}.
+ *   <li>{@code warnings: shown}: the card has the warnings of its page, as a value panel always
+ *       has.
+ *   <li>{@code notes: below}: the notes follow the table instead of preceding it.
+ *   <li>{@code fold: early}: the table starts with four rows instead of ten.
+ * </ul>
+ */
 public final class Panels {
 
-  private static final SqlFiles PANEL_FILES = new SqlFiles(Panels.class, "panels");
-  private static final Map<String, Panel> PANELS =
-      inDisplayOrder(
-          PANEL_FILES.list().stream().map(file -> Panel.of(file, PANEL_FILES.read(file))).toList());
+  /** The chart of single numbers. */
+  public static final String VALUE_CHART = "value";
+
+  private static final PanelParser PARSER =
+      new PanelParser(
+          List.of("stacked-rows"),
+          List.of(VALUE_CHART, "findings"),
+          Map.of(
+              "result", List.of("dora-summary", "dora-table"),
+              "warnings", List.of("shown"),
+              "notes", List.of("below"),
+              "fold", List.of("early")));
+
   private static final Map<String, Explanation> EXPLANATIONS = new LinkedHashMap<>();
 
   static {
@@ -23,6 +57,8 @@ public final class Panels {
       EXPLANATIONS.put(explanation.metric(), explanation);
     }
   }
+
+  private static final Map<String, Panel> PANELS = loadPanels();
 
   private Panels() {}
 
@@ -36,17 +72,12 @@ public final class Panels {
     return Collections.unmodifiableMap(EXPLANATIONS);
   }
 
-  static Map<String, Panel> inDisplayOrder(List<Panel> panels) {
-    List<Panel> sorted = panels.stream().sorted(Comparator.comparingInt(Panel::order)).toList();
-    Map<String, Panel> byName = new LinkedHashMap<>();
-    for (String page : sorted.stream().map(Panel::page).distinct().toList()) {
-      for (Panel panel : sorted) {
-        if (panel.page().equals(page) && byName.put(panel.name(), panel) != null) {
-          throw new IllegalArgumentException(
-              "two pages have a panel " + panel.name() + ".sql; rename one");
-        }
-      }
+  private static Map<String, Panel> loadPanels() {
+    List<Panel> panels = new ArrayList<>(PARSER.parseAll(Panels.class));
+    for (Panel panel : PanelParser.pipelinePanels()) {
+      // The pipeline's files cannot name an explanation, so it has the name of their panel.
+      panels.add(EXPLANATIONS.containsKey(panel.name()) ? panel.explainedBy(panel.name()) : panel);
     }
-    return byName;
+    return PanelParser.inDisplayOrder(panels);
   }
 }

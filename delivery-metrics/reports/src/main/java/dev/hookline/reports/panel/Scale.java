@@ -2,6 +2,8 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
 import java.math.BigDecimal;
 import java.math.MathContext;
 

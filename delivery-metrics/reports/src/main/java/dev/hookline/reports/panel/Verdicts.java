@@ -3,6 +3,8 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
 import java.util.HashMap;
 import java.util.Map;
 

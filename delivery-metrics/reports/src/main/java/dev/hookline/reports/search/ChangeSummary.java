@@ -1,6 +1,6 @@
 package dev.hookline.reports.search;
 
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.search.SearchResult.Live;
 import dev.hookline.reports.trace.ChangeStatus;
 import dev.hookline.reports.trace.LongestWait;

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.query.AsyncQuery;
-import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.ChangeStatus;
 import dev.hookline.reports.trace.ChangeStatusReader;
-import dev.hookline.reports.trace.EventLog;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -69,7 +69,7 @@ public final class Search {
    *     or words of a title
    * @param zone for the times in summaries
    * @param now the current time, used to measure unfinished waits
-   * @throws dev.hookline.reports.panel.ParameterException if the text is empty or too long
+   * @throws dev.hookline.panels.ParameterException if the text is empty or too long
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
    */
   public static SearchResult find(

@@ -6,7 +6,7 @@ import static dev.hookline.reports.search.SearchTarget.INCIDENTS;
 import static dev.hookline.reports.search.SearchTarget.ISSUES;
 import static dev.hookline.reports.search.SearchTarget.PULL_REQUESTS;
 
-import dev.hookline.reports.panel.ParameterException;
+import dev.hookline.panels.ParameterException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

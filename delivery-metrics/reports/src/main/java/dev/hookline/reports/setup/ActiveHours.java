@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.WorkSchedule;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.time.LocalTime;
 import java.util.ArrayList;

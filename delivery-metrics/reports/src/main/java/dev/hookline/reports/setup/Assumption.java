@@ -1,7 +1,7 @@
 package dev.hookline.reports.setup;
 
 import dev.hookline.facts.catalog.DecidedBy;
-import dev.hookline.reports.panel.Cell;
+import dev.hookline.panels.Cell;
 import java.util.List;
 
 /**

@@ -1,7 +1,8 @@
 package dev.hookline.reports.setup;
 
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import java.util.Comparator;
 import java.util.List;
 
@@ -40,5 +41,11 @@ public record AssumptionList(
       omitted += "The rarest names were not read; choose a shorter period to see them.";
     }
     return new AssumptionList(id, title, about, listed, omitted.strip());
+  }
+
+  /** Returns the sentence that follows a list of accounts; empty if the list names them. */
+  static String accountsHint(PeopleVisibility people) {
+    String hint = " This page hides people; 'hookline catalog suggest' names the accounts.";
+    return people == PeopleVisibility.HIDDEN ? hint : "";
   }
 }

@@ -4,8 +4,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.factstore.StoredCatalog;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.query.ResultRow;
 import java.util.List;
 import java.util.function.Function;
 

@@ -1,9 +1,9 @@
 package dev.hookline.reports.setup;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.query.AsyncQuery;
 import java.util.Comparator;
 import java.util.List;

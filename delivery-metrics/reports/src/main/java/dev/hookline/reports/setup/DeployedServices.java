@@ -1,6 +1,6 @@
 package dev.hookline.reports.setup;
 
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.hookline.reports.setup;
 
 import dev.hookline.facts.catalog.DecidedBy;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;

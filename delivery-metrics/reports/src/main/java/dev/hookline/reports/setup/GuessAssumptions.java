@@ -2,10 +2,10 @@ package dev.hookline.reports.setup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.DecidedBy;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.ColumnUnit;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ColumnUnit;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,12 @@ record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
         SELECT *, 'first review' AS noun FROM internal_robots(role = 'reviewer', %1$s)""";
     String about = "They count as humans, and shorten the lead time or the wait for a review.";
     String title = "Accounts that behave like robots";
-    return list("robots", title, about + people.setupHint(), query.formatted(ALL), this::robot);
+    return list(
+        "robots",
+        title,
+        about + AssumptionList.accountsHint(people),
+        query.formatted(ALL),
+        this::robot);
   }
 
   private Assumption robot(ResultRow row) {

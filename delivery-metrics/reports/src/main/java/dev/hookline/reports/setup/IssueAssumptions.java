@@ -5,7 +5,7 @@ import static dev.hookline.facts.catalog.CatalogDefaults.INCIDENT_WORDS;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.List;
 import java.util.stream.Stream;

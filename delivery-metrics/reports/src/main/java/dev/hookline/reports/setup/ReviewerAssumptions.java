@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.DecidedBy;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +41,7 @@ record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
         "reviewers",
         "Accounts whose reviews do not count",
         "Review times count only the reviews and comments of humans who belong to the project."
-            + people.setupHint(),
+            + AssumptionList.accountsHint(people),
         query.bind("shows_people", people == PeopleVisibility.VISIBLE),
         this::assumption);
   }

@@ -9,7 +9,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.TagFamily;
 import dev.hookline.facts.deployment.TagPatterns;
 import dev.hookline.facts.deployment.VersionTag;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.RuleAssumptions.Use;
 import java.time.Instant;
 import java.util.ArrayList;

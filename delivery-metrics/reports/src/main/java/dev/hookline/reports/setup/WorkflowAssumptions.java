@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.facts.catalog.Patterns;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.setup.RuleAssumptions.Use;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TimelineBuilder.Period;
 import java.time.Instant;

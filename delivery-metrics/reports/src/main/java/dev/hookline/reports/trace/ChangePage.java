@@ -1,9 +1,9 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Status;

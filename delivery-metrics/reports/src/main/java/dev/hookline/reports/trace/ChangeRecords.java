@@ -1,8 +1,8 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.query.AsyncQuery;
-import dev.hookline.reports.query.ResultRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

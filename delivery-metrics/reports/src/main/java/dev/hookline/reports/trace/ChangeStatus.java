@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

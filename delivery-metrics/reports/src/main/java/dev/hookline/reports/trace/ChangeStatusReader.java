@@ -2,7 +2,7 @@ package dev.hookline.reports.trace;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

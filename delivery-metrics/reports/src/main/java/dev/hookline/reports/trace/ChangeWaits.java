@@ -2,7 +2,7 @@ package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.facts.catalog.WorkingHours;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
 import java.util.ArrayList;

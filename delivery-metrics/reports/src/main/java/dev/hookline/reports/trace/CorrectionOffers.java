@@ -1,9 +1,9 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.facts.catalog.Correction;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.correction.CorrectionLine;
-import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TracePage.Offer;
 import java.util.ArrayList;
 import java.util.List;

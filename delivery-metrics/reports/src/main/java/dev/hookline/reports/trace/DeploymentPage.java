@@ -1,8 +1,8 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.panel.Cell;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.query.AsyncQuery;
-import dev.hookline.reports.query.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Property;

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.util.List;
 
 /** Says why a link from a change to a deployment is a guess, and what would make it certain. */

@@ -1,7 +1,7 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Section;

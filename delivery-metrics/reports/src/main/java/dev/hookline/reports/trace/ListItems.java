@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Section;

@@ -1,9 +1,11 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.EventLog.EventPage;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.correction.CorrectionCheck;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.query.ResultRow;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -51,9 +53,8 @@ public final class TraceReader {
   }
 
   /** Reads a stored or rejected event by the key {@code source:event_id}. */
-  public Optional<EventLog.EventPage> event(String key) {
-    return new EventLog(facts.clickhouse(), facts.org())
-        .page(key, people == PeopleVisibility.VISIBLE);
+  public Optional<EventPage> event(String key) {
+    return new EventLog(facts.clickhouse(), facts.org()).page(key, people, facts::objectsOf);
   }
 
   /** Reads an incident by its {@code incident_key}. */

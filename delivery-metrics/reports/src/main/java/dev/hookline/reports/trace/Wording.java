@@ -4,7 +4,7 @@ import static java.util.Map.entry;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.facts.catalog.Correction;
-import dev.hookline.reports.query.ResultRow;
+import dev.hookline.panels.ResultRow;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;

@@ -3,9 +3,9 @@ package dev.hookline.reports.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.hookline.panels.Panel;
 import dev.hookline.provider.Bodies;
 import dev.hookline.reports.panel.Explanation;
-import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
@@ -137,7 +137,7 @@ class PanelsOfHistoryIT {
       List<List<String>> rows = database.read(panel.sql(), nobody);
       if (panel.page().equals("services") || !panel.parameters().contains("period")) {
         assertThat(rows).as(panel.name()).isEmpty();
-      } else if (panel.chart() != Panel.Chart.VALUE) {
+      } else if (!panel.chart().equals(Panels.VALUE_CHART)) {
         assertThat(rows)
             .as(panel.name())
             .allSatisfy(row -> assertThat(row.subList(1, row.size())).isSubsetOf("0", "-"));

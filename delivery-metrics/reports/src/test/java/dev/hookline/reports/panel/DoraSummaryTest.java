@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.DoubleNode;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultTable;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

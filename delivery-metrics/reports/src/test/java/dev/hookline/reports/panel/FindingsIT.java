@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.setup.AssumptionList;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;

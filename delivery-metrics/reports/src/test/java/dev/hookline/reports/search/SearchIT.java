@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.TimeRange;
 import dev.hookline.reports.testing.SimulatedDatabase;
-import dev.hookline.reports.trace.EventLog;
 import dev.hookline.reports.trace.LongestWait;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.MigratedDatabase;
@@ -138,9 +137,10 @@ class SearchIT {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), database.server());
       assertThat(new EventLog(counted, "large").find("d123456", 10)).hasSize(1);
       assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
-      PanelFilter filter = PanelFilter.of("large", Instant.EPOCH, Instant.now());
-      PanelReader reader = new PanelReader(counted, PeopleVisibility.HIDDEN);
-      assertThat(reader.latestEvents(filter, "", "", Instant.now()).rows()).hasSize(100);
+      TimeRange range = TimeRange.of(Instant.EPOCH, Instant.now());
+      assertThat(
+              new EventLog(counted, "large").latest(range, "", "", PeopleVisibility.HIDDEN).rows())
+          .hasSize(100);
       assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
     }
   }
@@ -157,9 +157,8 @@ class SearchIT {
   }
 
   private static List<String> latest(String source, String type) {
-    PanelFilter filter = PanelFilter.of("acme", Instant.EPOCH, Instant.now());
-    return new PanelReader(analyst, PeopleVisibility.HIDDEN)
-        .latestEvents(filter, source, type, Instant.now())
+    return new EventLog(analyst, "acme")
+        .latest(TimeRange.of(Instant.EPOCH, Instant.now()), source, type, PeopleVisibility.HIDDEN)
         .toJson()
         .findValuesAsText("id");
   }

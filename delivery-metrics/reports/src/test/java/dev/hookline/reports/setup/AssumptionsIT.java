@@ -11,11 +11,11 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.panel.Warnings.Warning;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
@@ -371,7 +371,9 @@ class AssumptionsIT {
 
   private static List<String> warnings(String panel, PanelFilter filter) {
     return new PanelReader(database.analyst(), PeopleVisibility.HIDDEN)
-        .panel(Panels.all().get(panel), filter).warnings().stream().map(Warning::text).toList();
+        .panelWithWarnings(Panels.all().get(panel), filter).warnings().stream()
+            .map(Warning::text)
+            .toList();
   }
 
   private static PanelFilter filter(String repository) {

@@ -11,12 +11,12 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.model.Push;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.panel.Warnings.Warning;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -234,7 +234,10 @@ class GuessAssumptionsIT {
   }
 
   private static List<String> warnings(String org, String panel) {
-    return panel(org, panel).warnings().stream().map(Warning::text).toList();
+    return new PanelReader(database.analyst(), PeopleVisibility.HIDDEN)
+        .panelWithWarnings(Panels.all().get(panel), filter(org)).warnings().stream()
+            .map(Warning::text)
+            .toList();
   }
 
   private static ResultTable panel(String org, String name) {

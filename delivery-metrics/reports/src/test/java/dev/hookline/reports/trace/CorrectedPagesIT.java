@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.testing.SimulatedDatabase;

@@ -3,7 +3,7 @@ package dev.hookline.reports.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.testing.SimulatedDatabase;

@@ -5,7 +5,8 @@ import static dev.hookline.bench.WebhookSender.ORG;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.Report;
 import dev.hookline.clients.Http;
-import dev.hookline.reports.panel.PanelHeader;
+import dev.hookline.panels.PanelHeader;
+import dev.hookline.reports.panel.Panels;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -26,7 +27,8 @@ record PageTimes(URI console, Report report) {
   private static final String THREE_MONTHS = "from=2025-12-01&to=2026-03-01";
 
   void measure() {
-    for (Map.Entry<String, List<PanelHeader>> page : PanelHeader.byPage().entrySet()) {
+    for (Map.Entry<String, List<PanelHeader>> page :
+        PanelHeader.byPage(Panels.all().values()).entrySet()) {
       List<String> panels =
           page.getValue().stream().map(panel -> "panel?name=" + panel.name()).toList();
       measurePage(page.getKey(), panels);

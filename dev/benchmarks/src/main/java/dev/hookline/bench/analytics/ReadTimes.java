@@ -10,9 +10,9 @@ import dev.hookline.bench.Report;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.TimeRange;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
@@ -56,9 +56,12 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
         "baseline: one scan of v_changes, median ms", medianMillis(() -> analyst.query(BASELINE)));
     measureSearches();
     measureSearch("a delivery", analyst.strings(Sql.of(DELIVERY_ID)).get(0), EVENTS_GOAL_MILLIS);
-    PanelFilter all = PanelFilter.of(ORG, END.minus(SPAN), END);
-    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
-    measureRead("latest events", EVENTS_GOAL_MILLIS, () -> reader.latestEvents(all, "", "", END));
+    TimeRange all = TimeRange.of(END.minus(SPAN), END);
+    EventLog log = new EventLog(analyst, ORG);
+    measureRead(
+        "latest events",
+        EVENTS_GOAL_MILLIS,
+        () -> log.latest(all, "", "", PeopleVisibility.HIDDEN));
     TraceReader pages = new TraceReader(analyst, ORG, PeopleVisibility.VISIBLE, UTC, Instant.now());
     measurePage("change", CHANGE_KEY, pages::change);
     measurePage("deployment", DEPLOYMENT_KEY, pages::deployment);

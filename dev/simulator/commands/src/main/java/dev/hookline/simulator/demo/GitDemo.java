@@ -14,14 +14,14 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.RepositoryIdentity;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.TimeRange;
 import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.Panel;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.panel.PeriodUnit;
-import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -128,9 +128,8 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     from = from.isBefore(MIN_DAY) ? MIN_DAY : from;
     Instant start = from.atStartOfDay(UTC).toInstant();
     Instant end = to.atStartOfDay(UTC).toInstant();
-    PeriodUnit period = PeriodUnit.suiting(start, end);
     return new PanelFilter(
-        ORG, repository.name(), repository.id(), "", "", start, end, period, UTC);
+        ORG, repository.name(), repository.id(), "", "", TimeRange.of(start, end));
   }
 
   private void printNextSteps(Installation installation, PanelFilter filter, boolean exit) {

@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -32,7 +32,7 @@ public record Cell(JsonNode value, String text) {
    * @param unit the unit of a number
    * @param zone the time zone in which times are shown
    */
-  static Cell of(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {
+  public static Cell of(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {
     return new Cell(value, text(value, type, unit, zone));
   }
 
@@ -85,7 +85,7 @@ public record Cell(JsonNode value, String text) {
   }
 
   /** Formats a series as a sparkline. A missing value leaves a gap, and so do only zeros. */
-  static Cell trend(List<JsonNode> values) {
+  public static Cell trend(List<JsonNode> values) {
     double max = values.stream().mapToDouble(JsonNode::asDouble).reduce(0, Math::max);
     StringBuilder bars = new StringBuilder();
     for (JsonNode value : values) {

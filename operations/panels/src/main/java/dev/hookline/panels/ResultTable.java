@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -17,21 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param rows a cell for each column
  * @param notes what a reader should know, such as which data is missing
  * @param running whether the last period of its rows or trends has not ended
- * @param warnings the assumptions that could make its numbers wrong
  */
 public record ResultTable(
-    List<Column> columns,
-    List<List<Cell>> rows,
-    List<String> notes,
-    boolean running,
-    List<Warnings.Warning> warnings) {
+    List<Column> columns, List<List<Cell>> rows, List<String> notes, boolean running) {
 
   private static final String ALL_ROWS = "all_rows";
   private static final String WHY_NOT_LISTED = "why_not_listed";
 
-  /** Creates a table without a running period and without warnings. */
+  /** Creates a table without a running period. */
   public ResultTable(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
-    this(columns, rows, notes, false, List.of());
+    this(columns, rows, notes, false);
   }
 
   /** Creates a table without notes. */
@@ -70,8 +65,13 @@ public record ResultTable(
     return json;
   }
 
+  /** Returns this table with its last period marked as running, or as ended. */
+  public ResultTable withRunning(boolean isRunning) {
+    return new ResultTable(columns, rows, notes, isRunning);
+  }
+
   /** Formats a query result and drops the hidden columns. */
-  static ResultTable of(JsonNode result, PanelFilter filter, PeopleVisibility people) {
+  public static ResultTable of(JsonNode result, TimeRange range, PeopleVisibility people) {
     List<Column> columns = new ArrayList<>();
     Map<String, String> types = new HashMap<>();
     for (JsonNode column : result.path("meta")) {
@@ -82,7 +82,7 @@ public record ResultTable(
         columns.add(
             new Column(
                 name,
-                name.equals("period_start") ? filter.period().toString() : label(name),
+                name.equals("period_start") ? range.period().toString() : label(name),
                 isNumber ? ColumnUnit.ofColumn(name) : null));
       }
     }
@@ -99,7 +99,7 @@ public record ResultTable(
               .map(
                   column ->
                       Cell.of(
-                          row.get(column.name), types.get(column.name), column.unit, filter.zone()))
+                          row.get(column.name), types.get(column.name), column.unit, range.zone()))
               .toList());
     }
     long allRows = result.at("/data/0").path(ALL_ROWS).asLong();
@@ -111,12 +111,6 @@ public record ResultTable(
 
   /** Derives the display name of a column. */
   private static String label(String name) {
-    if (name.endsWith("_counts")) {
-      return "based on";
-    }
-    if (name.equals("pickup_seconds")) {
-      return "wait for the first review";
-    }
     return name.replaceFirst("_(working_seconds|seconds|share)$|_login(?=s?$)", "")
         .replaceFirst("^p([89]0)$", "$1th percentile")
         .replace('_', ' ');

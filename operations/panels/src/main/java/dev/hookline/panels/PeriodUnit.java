@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -27,7 +27,7 @@ public enum PeriodUnit {
   /** Parses a name such as {@code week}, or throws a {@link ParameterException}. */
   public static PeriodUnit parse(String name) {
     List<String> names = Stream.of(values()).map(PeriodUnit::toString).toList();
-    return valueOf(KnownNames.validate("period", name, names).toUpperCase(Locale.ROOT));
+    return valueOf(ParameterException.requireKnown("period", name, names).toUpperCase(Locale.ROOT));
   }
 
   /** Returns the unit that gives the chart of a range enough points, but not too many. */

@@ -1,4 +1,4 @@
-package dev.hookline.reports.setup;
+package dev.hookline.panels;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,14 +39,6 @@ class CellTest {
   })
   void writesNumbersAsPeopleDo(double value, ColumnUnit unit, String text) {
     assertThat(Cell.number(value, unit)).isEqualTo(text);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"615600, SECONDS, 7 d 3 h", "1500, WORKING_SECONDS, 25 working min"})
-  void aDurationHasOneFormInTablesAndTiles(String seconds, ColumnUnit unit, String text)
-      throws Exception {
-    assertThat(Cell.of(json(seconds), unit).text()).isEqualTo(text);
-    assertThat(new Scale(unit, "").cell(json(seconds)).text()).isEqualTo(text);
   }
 
   @Test

@@ -1,9 +1,10 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,13 @@ public record PanelHeader(
     @Nullable String unit,
     String about,
     @Nullable String explains,
-    Set<String> parameters) {
+    Set<String> parameters,
+    @JsonAnyGetter Map<String, String> options) {
 
-  /** Returns the headers of all panels by page. Pages and panels are in display order. */
-  public static Map<String, List<PanelHeader>> byPage() {
+  /** Returns the headers by page, in the order of the panels. */
+  public static Map<String, List<PanelHeader>> byPage(Collection<Panel> panels) {
     Map<String, List<PanelHeader>> pages = new LinkedHashMap<>();
-    for (Panel panel : Panels.all().values()) {
+    for (Panel panel : panels) {
       pages.computeIfAbsent(panel.page(), page -> new ArrayList<>()).add(of(panel));
     }
     return pages;
@@ -31,10 +33,11 @@ public record PanelHeader(
     return new PanelHeader(
         panel.name(),
         panel.title(),
-        panel.chart().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        panel.chart(),
         panel.unit().orElse(null),
         panel.about(),
         panel.explains().orElse(null),
-        panel.parameters());
+        panel.parameters(),
+        panel.options());
   }
 }

@@ -1,9 +1,9 @@
-package dev.hookline.reports.table;
+package dev.hookline.panels;
 
 import java.util.List;
 
 /**
- * A typed or own table. It has no value of any row, so it names no person.
+ * A typed or derived table. It has no value of any row, so it names no person.
  *
  * @param name with its database, as an analyst writes it
  * @param about sentences; the first has the number of rows and their age

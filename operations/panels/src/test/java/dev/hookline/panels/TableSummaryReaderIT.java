@@ -1,9 +1,9 @@
-package dev.hookline.reports.table;
+package dev.hookline.panels;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.table.TableSummary.ColumnSummary;
+import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.OwnTables;
 import dev.hookline.standalone.servers.ServerType;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class TableSummariesIT {
+class TableSummaryReaderIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -25,13 +25,13 @@ class TableSummariesIT {
       "{source: custom-pay, types: [%s], columns: {%s: {path: %2$s, type: Int64}}}";
 
   private static MigratedDatabase database;
-  private static TableSummaries summaries;
+  private static TableSummaryReader summaries;
 
   /** The table "paid" changes its types and its column, and keeps its replaced rows unmerged. */
   @BeforeAll
   static void createTables(@TempDir Path folder) throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    summaries = new TableSummaries(database.analyst());
+    summaries = new TableSummaryReader(database.analyst());
     OwnTables tables =
         new OwnTables(database.writer(), line -> assertThat(line).doesNotStartWith("error"));
     run(

@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -10,14 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The comment at the start of a panel or an explanation: one line {@code -- key: value} for each
+ * The comment at the start of an SQL file such as a panel: one line {@code -- key: value} for each
  * field, then the query.
  *
  * @param file names the file in errors
  * @param fields by key
  * @param sql the query without the header
  */
-record SqlHeader(String file, Map<String, String> fields, String sql) {
+public record SqlHeader(String file, Map<String, String> fields, String sql) {
 
   private static final Pattern FIELD = Pattern.compile("-- ([a-z]+): (\\S.*)");
 
@@ -29,7 +29,7 @@ record SqlHeader(String file, Map<String, String> fields, String sql) {
    * @param known the allowed keys
    * @throws IllegalArgumentException if a field is unknown or repeated
    */
-  static SqlHeader of(String file, String text, List<String> known) {
+  public static SqlHeader of(String file, String text, List<String> known) {
     Map<String, String> fields = new LinkedHashMap<>();
     List<String> lines = text.lines().toList();
     for (String line : lines) {
@@ -53,31 +53,37 @@ record SqlHeader(String file, Map<String, String> fields, String sql) {
    *
    * @throws IllegalArgumentException if it is missing
    */
-  String required(String key) {
+  public String required(String key) {
     return optional(key)
         .orElseThrow(() -> error(file, key, "is missing; start the file with -- " + key + ": ..."));
   }
 
-  Optional<String> optional(String key) {
+  /** Returns a field that may be missing. */
+  public Optional<String> optional(String key) {
     return Optional.ofNullable(fields.get(key));
   }
 
   /**
-   * Parses a field as an enum constant in lower case, with hyphens.
+   * Returns a required field that has one of the allowed values.
    *
    * @throws IllegalArgumentException if it is missing or invalid
    */
-  <E extends Enum<E>> E choice(String key, Class<E> type) {
+  String choice(String key, List<String> allowed) {
     String value = required(key);
+    if (!allowed.contains(value)) {
+      throw error(
+          file, key, "must be one of " + String.join(", ", allowed) + "; got '" + value + "'");
+    }
+    return value;
+  }
+
+  /** Parses a required field as an enum constant in lower case, with hyphens. */
+  public <E extends Enum<E>> E choice(String key, Class<E> type) {
     List<String> names =
         Arrays.stream(type.getEnumConstants())
             .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
             .toList();
-    if (!names.contains(value)) {
-      throw error(
-          file, key, "must be one of " + String.join(", ", names) + "; got '" + value + "'");
-    }
-    return Enum.valueOf(type, value.toUpperCase(Locale.ROOT).replace('-', '_'));
+    return type.getEnumConstants()[names.indexOf(choice(key, names))];
   }
 
   /** Creates an error that names the file and the field. */

@@ -3,7 +3,6 @@
 -- chart: bar
 -- unit: events
 -- about: This organisation's events, each counted once. An event that was delivered several times is stored once.
--- explains: events
 SELECT p.period_start AS period_start, e.events AS events
 FROM internal_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

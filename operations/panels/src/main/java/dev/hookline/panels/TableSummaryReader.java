@@ -1,11 +1,10 @@
-package dev.hookline.reports.table;
+package dev.hookline.panels;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.reports.query.ResultRow;
-import dev.hookline.reports.table.TableSummary.ColumnSummary;
+import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.schema.typed.TypedColumn;
 import dev.hookline.schema.typed.TypedTable;
 import dev.hookline.schema.typed.TypedTables;
@@ -13,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Counts the rows and NULLs of the typed and own tables. The analyst's grants are enough. */
-public record TableSummaries(ClickHouseClient clickhouse) {
+/** Counts the rows and NULLs of the typed and derived tables. */
+public final class TableSummaryReader {
 
   /** Reads the NULL masks, and no values. All versions of a row are in one partition. */
   private static final String TYPED_COUNTS =
@@ -32,7 +31,7 @@ public record TableSummaries(ClickHouseClient clickhouse) {
       SETTINGS do_not_merge_across_partitions_select_final = 1""";
 
   /** Each refresh creates a new inner table. Only the auditor may read the refreshes themselves. */
-  private static final String OWN_TABLES =
+  private static final String DERIVED_TABLES =
       """
       WITH tables AS (SELECT name, uuid, engine, metadata_modification_time FROM system.tables WHERE database = {own:String})
       SELECT views.name AS name, names, types, greatest(0, now() - stored.metadata_modification_time) AS age
@@ -42,19 +41,26 @@ public record TableSummaries(ClickHouseClient clickhouse) {
       JOIN tables AS stored ON stored.name = '.inner_id.' || toString(views.uuid)
       WHERE NOT startsWith(views.name, '_') ORDER BY name""";
 
-  private static final String OWN_COUNTS =
+  private static final String DERIVED_COUNTS =
       "SELECT count() AS _rows, array(* APPLY isNull APPLY sum) AS _nulls FROM {own:Identifier}.{table:Identifier}";
 
   /** The error is not shown, because it may quote a value. */
   private static final String NOT_COUNTED =
       "ClickHouse could not count the rows. If the table is broken, “hookline status” names it.";
 
-  /** Returns the typed tables with the rows of one organisation, and then the whole own tables. */
+  private final ClickHouseClient clickhouse;
+
+  /** Creates a reader. The analyst's grants are enough. */
+  public TableSummaryReader(ClickHouseClient clickhouse) {
+    this.clickhouse = clickhouse;
+  }
+
+  /** Returns the typed tables with the rows of one organisation, and then the derived tables. */
   public List<TableSummary> read(String org) {
     List<TableSummary> summaries = new ArrayList<>();
     TypedTables.list(clickhouse).forEach(table -> summaries.add(typed(table, org)));
-    ResultRow.query(clickhouse, Sql.of(OWN_TABLES).bind("own", ownDatabase()))
-        .forEach(table -> summaries.add(own(table)));
+    ResultRow.query(clickhouse, Sql.of(DERIVED_TABLES).bind("own", ownDatabase()))
+        .forEach(table -> summaries.add(derived(table)));
     return summaries;
   }
 
@@ -98,16 +104,16 @@ public record TableSummaries(ClickHouseClient clickhouse) {
         name, about, unreadable(counts), columns(names, types, counts.texts("nulls")));
   }
 
-  private TableSummary own(ResultRow table) {
+  private TableSummary derived(ResultRow table) {
     String name = ownDatabase() + "." + table.text("name");
     ResultRow counts =
-        count(Sql.of(OWN_COUNTS).bind("own", ownDatabase()).bind("table", table.text("name")));
+        count(Sql.of(DERIVED_COUNTS).bind("own", ownDatabase()).bind("table", table.text("name")));
     List<String> nulls = counts.texts("_nulls");
     if (nulls.size() != table.texts("names").size()) {
-      return new TableSummary(name, "Own table.", NOT_COUNTED, List.of());
+      return new TableSummary(name, "Derived table.", NOT_COUNTED, List.of());
     }
     String about =
-        "Own table: %s for all organisations, refreshed %s."
+        "Derived table: %s for all organisations, refreshed %s."
             .formatted(Numbers.count(counts.number("_rows"), "row"), ago(table));
     return new TableSummary(
         name, about, "", columns(table.texts("names"), table.texts("types"), nulls));

@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PanelFilterTest {
+class TimeRangeTest {
   private static final Instant NOW = Instant.parse("2026-05-20T12:00:00Z");
 
   @ParameterizedTest
@@ -23,9 +23,7 @@ class PanelFilterTest {
   })
   void aPointOfAChartIsThePartOfItsPeriodWithinTheChosenTime(
       String given, Instant from, Instant to) {
-    assertThat(parse(given))
-        .extracting(PanelFilter::from, PanelFilter::to)
-        .containsExactly(from, to);
+    assertThat(parse(given)).extracting(TimeRange::from, TimeRange::to).containsExactly(from, to);
   }
 
   @ParameterizedTest
@@ -71,11 +69,11 @@ class PanelFilterTest {
     assertThat(parse(given).period()).isEqualTo(period);
   }
 
-  private static PanelFilter parse(String given) {
+  private static TimeRange parse(String given) {
     Map<String, String> parameters =
-        Stream.of(("org=acme " + given).split(" "))
+        Stream.of(given.split(" "))
             .map(pair -> pair.split("="))
             .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
-    return PanelFilter.parse(parameters, new KnownNames(null), NOW);
+    return TimeRange.parse(parameters, NOW);
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.reports.panel;
+package dev.hookline.panels;
 
 /** The unit of a numeric column. */
 public enum ColumnUnit {

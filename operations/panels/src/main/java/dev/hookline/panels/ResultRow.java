@@ -1,4 +1,4 @@
-package dev.hookline.reports.query;
+package dev.hookline.panels;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,0 +1,9 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.reports.panel.Warnings.Warning;
+import java.util.List;
+
+/** A panel's table, and the assumptions that could make its numbers wrong. */
+public record PanelResult(@JsonUnwrapped ResultTable table, List<Warning> warnings) {}

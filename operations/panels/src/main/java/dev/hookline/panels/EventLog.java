@@ -1,0 +1,143 @@
+package dev.hookline.panels;
+
+import static java.time.temporal.ChronoUnit.DAYS;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads the stored events and the rejects of one organisation. */
+public final class EventLog {
+  private static final int MAX_DELIVERIES = 100;
+
+  // These queries read unmerged rows: v_events would merge all events of the organisation first.
+  private static final String LATEST_EVENTS =
+      """
+      SELECT formatDateTime(received_at, '%F %T', {tz:String}) AS received, source, event_type, action,
+        if(delivery_id = '', event_id, delivery_id) AS id, concat('event:', source, ':', event_id) AS id_link
+      FROM (
+        SELECT received_at, source, event_type, leftUTF8(action, 100) AS action, event_id, delivery_id
+        FROM internal_events_unmerged
+        WHERE org = {org:String} AND received_at >= {since:DateTime64(3, 'UTC')}
+          AND ({source:String} = '' OR source = {source:String}) AND ({type:String} = '' OR event_type = {type:String})
+        ORDER BY received_at DESC LIMIT 1000)
+      ORDER BY received_at DESC, event_id LIMIT 1 BY source, event_id LIMIT {limit:UInt32}
+      """;
+  private static final int MAX_LATEST_EVENTS = 100;
+  private static final String PAYLOAD =
+      """
+      SELECT payload FROM normalized_events
+      PREWHERE org = {org:String} AND source = {source:String} AND event_id = {event:String}
+      ORDER BY version DESC LIMIT 1
+      """;
+
+  // LIMIT BY does what FINAL would do, but only for the rows that the skip indexes find.
+  private static final String DELIVERIES =
+      """
+      SELECT *, concat(source, ':', event_id) AS key FROM (
+          SELECT source, event_type, event_id, delivery_id, received_at, payload_size, payload_expired,
+              'stored' AS outcome, NULL AS reason, '' AS detail, '' AS state, '' AS reject_id,
+              action, entity_id, erased, if(event_time_source = 'received', NULL, payload_time) AS happened_at
+          FROM internal_events_unmerged WHERE org = {org:String} AND (${condition})
+          ORDER BY version DESC LIMIT 1 BY source, event_type, payload_time, event_id
+          UNION ALL
+          SELECT source, event_type, event_id, delivery_id, received_at, payload_size, payload_expired,
+              if(reason = 'identity_conflict', 'conflict', 'rejected'), reason, if({details:Bool}, detail, ''), state,
+              concat(toString(kafka_partition), '/', toString(kafka_offset)), '', '', false, NULL
+          FROM v_rejected_events WHERE org = {org:String} AND (${condition}))
+      ORDER BY outcome = 'stored' DESC, received_at DESC, key LIMIT {limit:UInt32}
+      """;
+
+  /** What events.js shows: the stored event, then its rejects, and the objects that it is about. */
+  public record EventPage(
+      List<ResultRow> deliveries, List<ResultRow> objects, boolean showsPayloads) {}
+
+  private final ClickHouseClient clickhouse;
+  private final String org;
+
+  /** Creates a log that reads with the analyst's grants or more. */
+  public EventLog(ClickHouseClient clickhouse, String org) {
+    this.clickhouse = clickhouse;
+    this.org = org;
+  }
+
+  /**
+   * Returns the 100 events that were received last, in the range's zone but whatever its days are.
+   * The table is not sorted by the time of receipt, so it first tries short spans, which a skip
+   * index finds. An empty source or type selects all.
+   */
+  public ResultTable latest(TimeRange range, String source, String type, PeopleVisibility people) {
+    Instant end = range.to();
+    Sql query =
+        range.bind(LATEST_EVENTS).bind("org", org).bind("source", source).bind("type", type);
+    JsonNode result = MissingNode.getInstance();
+    for (Instant since : List.of(end.minus(1, DAYS), end.minus(30, DAYS), Instant.EPOCH)) {
+      if (result.path("data").size() < MAX_LATEST_EVENTS) {
+        result = clickhouse.query(query.bind("since", since).bind("limit", MAX_LATEST_EVENTS));
+      }
+    }
+    return ResultTable.of(result, range, people);
+  }
+
+  /**
+   * Returns an event's JSON; empty if there is no such event or its payload was too large to store.
+   */
+  public Optional<String> payload(String source, String eventId) {
+    Sql query = Sql.of(PAYLOAD).bind("org", org).bind("source", source).bind("event", eventId);
+    return Optional.ofNullable(clickhouse.query(query).at("/data/0/payload").textValue());
+  }
+
+  /** Returns the deliveries with this event id or delivery id: the stored first, then the rest. */
+  public List<ResultRow> find(String id, int limit) {
+    return deliveries("event_id = {id:String} OR delivery_id = {id:String}", id, limit, false);
+  }
+
+  /**
+   * Reads the page of the key {@code source:event_id}. A reject's detail may quote its payload, so
+   * it is empty unless people are visible.
+   *
+   * @param objectsOf finds the name and link of each object that the event is about
+   */
+  public Optional<EventPage> page(
+      String key, PeopleVisibility people, Function<ResultRow, List<ResultRow>> objectsOf) {
+    String condition =
+        "event_id = substring({id:String}, position({id:String}, ':') + 1) AND source = splitByChar(':', {id:String})[1]";
+    boolean showsPayloads = people == PeopleVisibility.VISIBLE;
+    List<ResultRow> rows = deliveries(condition, key, MAX_DELIVERIES, showsPayloads);
+    return rows.stream()
+        .findFirst()
+        .map(objectsOf)
+        .map(objects -> new EventPage(rows, objects, showsPayloads));
+  }
+
+  /** Says what became of a delivery. It quotes no payload. */
+  private static String summary(ResultRow delivery) {
+    String state = delivery.text("state");
+    String decision = state.equals("open") ? "" : " The reject was " + state + ".";
+    return switch (delivery.text("reason")) {
+      case "" ->
+          delivery.json().path("happened_at").isNull()
+              ? "Stored once. It has no readable time, so the time of receipt counts."
+              : "Stored once.";
+      case "identity_conflict" ->
+          "A conflict, so not stored: another body with this id arrived earlier, and that one counts."
+              + decision;
+      case "window_expired" -> "Stored, but missing from the hourly metrics." + decision;
+      default -> "Rejected as " + delivery.text("reason") + "." + decision;
+    };
+  }
+
+  private List<ResultRow> deliveries(String condition, String id, int limit, boolean details) {
+    Sql select = Sql.of(DELIVERIES).with("condition", condition).bind("org", org).bind("id", id);
+    List<ResultRow> rows =
+        ResultRow.query(clickhouse, select.bind("limit", limit).bind("details", details));
+    rows.forEach(row -> ((ObjectNode) row.json()).put("summary", summary(row)));
+    return rows;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.hookline.panels;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * A chart or table: one SQL file in {@code /panels}.
+ *
+ * <p>The columns follow these conventions:
+ *
+ * <ul>
+ *   <li>A line, bar or stacked chart has its horizontal axis first, and then a column for each
+ *       series.
+ *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
+ *   <li>Columns that end with login, logins or payload are hidden, unless people are visible.
+ *   <li>{@code X_link} links the column X to an object, such as {@code event:KEY}. {@code link}
+ *       does so for the first column. {@code url} is the row's address at its provider.
+ *   <li>A list with a LIMIT has its full length in {@code all_rows}.
+ *   <li>Rows with a {@code why_not_listed} come last, and become one note with their all_rows.
+ * </ul>
+ *
+ * @param name unique, as in the file name, such as {@code event-types}
+ * @param page the tab of the web page, as in the directory name, such as {@code pipeline}
+ * @param order position among all panels, ascending; the first panel of a page also orders the
+ *     page. A panel without this header comes last on its page
+ * @param title display name
+ * @param chart how it is drawn: line, bar, stacked, table, or a chart that its parser adds
+ * @param unit what the vertical axis counts, such as events; empty for a table
+ * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
+ *     page shows the other sentences behind "Explain"
+ * @param explains names the list of the rows behind its numbers, if a console plugin has one
+ * @param options the further keys of its header, which its {@link PanelParser} allows
+ * @param sql one SELECT with the parameter org and those of {@link TimeRange#bind}. The previous
+ *     period starts at before
+ */
+public record Panel(
+    String name,
+    String page,
+    int order,
+    String title,
+    String chart,
+    Optional<String> unit,
+    String about,
+    Optional<String> explains,
+    Map<String, String> options,
+    String sql) {
+
+  private static final Pattern PARAMETER = Pattern.compile("\\{([a-z_]+):");
+
+  /** Returns the first sentence of {@link #about}. */
+  public String caption() {
+    return about.split("(?<=\\.) ", 2)[0];
+  }
+
+  /** Returns the names of the parameters that the query uses. */
+  public Set<String> parameters() {
+    return parametersOf(sql);
+  }
+
+  /** Returns whether the header has this option with this value. */
+  public boolean has(String option, String value) {
+    return value.equals(options.get(option));
+  }
+
+  /** Returns whether the panel is divided into periods, of which the last has not ended. */
+  public boolean isRunning(TimeRange range, Instant now) {
+    return parameters().contains("period") && range.isRunning(now);
+  }
+
+  /** Returns this panel with another value of {@link #explains}. */
+  public Panel explainedBy(String list) {
+    return new Panel(name, page, order, title, chart, unit, about, Optional.of(list), options, sql);
+  }
+
+  /** Returns the names of the parameters that a query uses. */
+  public static Set<String> parametersOf(String sql) {
+    return PARAMETER
+        .matcher(sql)
+        .results()
+        .map(found -> found.group(1))
+        .collect(TreeSet::new, Set::add, Set::addAll);
+  }
+}
