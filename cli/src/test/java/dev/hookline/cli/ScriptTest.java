@@ -244,13 +244,13 @@ class ScriptTest {
 
   @Test
   void onlyShortCommandsRunWithoutTheOptimizingCompiler() throws Exception {
-    for (String command : List.of("status", "query SELECT", "--installation FILE send", "demo")) {
+    for (String command : List.of("status", "query SELECT", "help audit", "demo")) {
       assertThat(callOfJava(command.split(" "))).as(command).contains("-XX:TieredStopAtLevel=1");
     }
     for (String command :
         List.of(
             "audit",
-            "--installation FILE audit --json",
+            "--verbose audit --json",
             "rebuild",
             "recover",
             "erase ada",
