@@ -38,11 +38,13 @@ public abstract class BearerTokenProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
     return token(headers).isPresent()
         ? Optional.empty()
         : Optional.of(
-            "header Authorization must be 'Bearer TOKEN', with a token of secrets." + name());
+            SignatureError.malformed(
+                "header Authorization must be 'Bearer TOKEN', with a token of secrets." + name()));
   }
 
   @Override

@@ -14,8 +14,11 @@ public abstract class HubSignatureProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
-    return new HubSignature(signatureHeader()).validateHeader(headers);
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
+    return new HubSignature(signatureHeader())
+        .validateHeader(headers)
+        .map(SignatureError::malformed);
   }
 
   @Override

@@ -21,11 +21,6 @@ import java.util.Optional;
 public interface Provider {
 
   /**
-   * Ends each error about a signed timestamp that is too far off. The gateway counts these apart.
-   */
-  String CHECK_CLOCKS = "; check both clocks";
-
-  /**
    * Returns the name used in URLs, settings, identities and the column {@code source}. It must
    * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.
    */
@@ -57,7 +52,7 @@ public interface Provider {
    *
    * @return an error for the sender; empty if the headers are valid
    */
-  Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
+  Optional<SignatureError> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
 
   /**
    * Returns whether the raw body was signed with one of the secrets.
@@ -83,7 +78,7 @@ public interface Provider {
    * @param delivery has a valid signature and well-formed JSON
    * @return an error for the sender; empty if the delivery is recent
    */
-  default Optional<String> validateTimestamp(Delivery delivery, ContentType contentType) {
+  default Optional<SignatureError> validateTimestamp(Delivery delivery, ContentType contentType) {
     return Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
@@ -84,19 +85,18 @@ final class DeliveryValidator {
           "the organisation has no secret for this source; check the URL, or add one with"
               + " 'hookline connect' or in the gateway's file");
     }
-    Optional<String> error = provider.get().validateSignatureHeaders(headers, receivedAt);
+    Optional<SignatureError> error = provider.get().validateSignatureHeaders(headers, receivedAt);
     if (error.isPresent()) {
-      return reject(signatureProblem(error.get()), error.get());
+      return error.map(DeliveryValidator::refuse);
     }
     return CustomSources.isCustom(source) && provider.get().usesBearerToken()
         ? authenticate(new Delivery(org, source, headers, new byte[0], receivedAt))
         : Optional.empty();
   }
 
-  private static Problem signatureProblem(String error) {
-    return error.endsWith(Provider.CHECK_CLOCKS)
-        ? Problem.STALE_SIGNATURE
-        : Problem.MISSING_SIGNATURE;
+  private static WebhookResponse refuse(SignatureError error) {
+    return WebhookResponse.problem(
+        error.isStale() ? Problem.STALE_SIGNATURE : Problem.MISSING_SIGNATURE, error.message());
   }
 
   /** Returns the maximum size of a body for a configured URL. */
@@ -196,7 +196,7 @@ final class DeliveryValidator {
   Optional<WebhookResponse> validateTimestamp(Delivery delivery) {
     return provider(delivery)
         .validateTimestamp(delivery, contentType(delivery).orElseThrow())
-        .map(error -> WebhookResponse.problem(signatureProblem(error), error));
+        .map(DeliveryValidator::refuse);
   }
 
   private static Optional<WebhookResponse> reject(Problem problem, String detail) {

@@ -13,6 +13,7 @@ import dev.hookline.provider.Labels;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.custom.SignatureScheme.Message;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
@@ -113,9 +114,10 @@ public class CustomProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
     if (description.usesToken()) {
-      return TokenScheme.validate(headers);
+      return TokenScheme.validate(headers).map(SignatureError::malformed);
     }
     Optional<String> missingId =
         signedId
@@ -125,6 +127,7 @@ public class CustomProvider implements Provider {
     return scheme
         .validate(headers)
         .or(() -> missingId)
+        .map(SignatureError::malformed)
         .or(
             () ->
                 timestamp
@@ -147,7 +150,7 @@ public class CustomProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateTimestamp(Delivery delivery, ContentType contentType) {
+  public Optional<SignatureError> validateTimestamp(Delivery delivery, ContentType contentType) {
     return timestamp
         .filter(selector -> !selector.isHeader())
         .flatMap(
@@ -159,26 +162,27 @@ public class CustomProvider implements Provider {
                     delivery.receivedAt()));
   }
 
-  private static Optional<String> checkAge(
+  private static Optional<SignatureError> checkAge(
       Selector timestamp, RequestHeaders headers, Supplier<Fields> body, Instant receivedAt) {
     Optional<String> text = timestamp.read(headers, body);
     Optional<Instant> signedAt = text.flatMap(Timestamps::parseAny);
     if (signedAt.isEmpty()) {
-      return Optional.of(
-          timestamp
-              + (text.isEmpty() ? " is missing" : " must be ISO 8601, or the seconds since 1970"));
+      String problem =
+          text.isEmpty() ? " is missing" : " must be ISO 8601, or the seconds since 1970";
+      return Optional.of(SignatureError.malformed(timestamp + problem));
     }
     Duration skew = Duration.between(receivedAt, signedAt.get());
-    return skew.abs().compareTo(TOLERANCE) <= 0
-        ? Optional.empty()
-        : Optional.of(
-            "%s is %d s %s the gateway's clock, at most %d s are accepted%s"
-                .formatted(
-                    timestamp,
-                    skew.abs().toSeconds(),
-                    skew.isNegative() ? "behind" : "ahead of",
-                    TOLERANCE.toSeconds(),
-                    CHECK_CLOCKS));
+    if (skew.abs().compareTo(TOLERANCE) <= 0) {
+      return Optional.empty();
+    }
+    String message =
+        "%s is %d s %s the gateway's clock, at most %d s are accepted; check both clocks"
+            .formatted(
+                timestamp,
+                skew.abs().toSeconds(),
+                skew.isNegative() ? "behind" : "ahead of",
+                TOLERANCE.toSeconds());
+    return Optional.of(new SignatureError(message, /* isStale= */ true));
   }
 
   @Override

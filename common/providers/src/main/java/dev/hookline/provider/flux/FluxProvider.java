@@ -14,6 +14,7 @@ import dev.hookline.provider.Labels;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -38,9 +39,13 @@ public final class FluxProvider extends HubSignatureProvider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
     return super.validateSignatureHeaders(headers, receivedAt)
-        .map(error -> error + "; Flux's Provider needs the type generic-hmac");
+        .map(
+            error ->
+                SignatureError.malformed(
+                    error.message() + "; Flux's Provider needs the type generic-hmac"));
   }
 
   @Override

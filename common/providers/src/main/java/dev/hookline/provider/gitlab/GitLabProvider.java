@@ -13,6 +13,7 @@ import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -60,12 +61,17 @@ public final class GitLabProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
     return headers.first(TOKEN).isPresent()
         ? Optional.empty()
         : standardWebhooks
             .validateSignatureHeaders(headers, receivedAt)
-            .map(error -> "header " + TOKEN + " is missing, and " + error);
+            .map(
+                error ->
+                    new SignatureError(
+                        "header " + TOKEN + " is missing, and " + error.message(),
+                        error.isStale()));
   }
 
   @Override

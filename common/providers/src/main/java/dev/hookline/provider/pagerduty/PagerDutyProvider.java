@@ -18,6 +18,7 @@ import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -64,9 +65,12 @@ public final class PagerDutyProvider implements Provider {
   }
 
   @Override
-  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+  public Optional<SignatureError> validateSignatureHeaders(
+      RequestHeaders headers, Instant receivedAt) {
     return signatures(headers).isEmpty()
-        ? Optional.of("header " + SIGNATURE + " must hold v1= and 64 hex digits; use a v3 webhook")
+        ? Optional.of(
+            SignatureError.malformed(
+                "header " + SIGNATURE + " must hold v1= and 64 hex digits; use a v3 webhook"))
         : Optional.empty();
   }
 

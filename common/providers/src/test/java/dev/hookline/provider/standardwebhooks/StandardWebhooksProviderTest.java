@@ -12,6 +12,7 @@ import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.SignatureError;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -50,8 +51,9 @@ class StandardWebhooksProviderTest {
   }
 
   private static Optional<String> headerError(Map<String, String> headers, Instant receivedAt) {
-    return PROVIDER.validateSignatureHeaders(
-        name -> Optional.ofNullable(headers.get(name)), receivedAt);
+    return PROVIDER
+        .validateSignatureHeaders(name -> Optional.ofNullable(headers.get(name)), receivedAt)
+        .map(SignatureError::message);
   }
 
   @Test
