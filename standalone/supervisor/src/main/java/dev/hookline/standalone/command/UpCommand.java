@@ -215,9 +215,9 @@ public final class UpCommand implements Callable<Integer> {
     if (lostData.isPresent()) {
       return lostData.get().reason();
     }
-    if (state.message().startsWith(StackState.JOB_FAILURE)) {
+    if (state.startedWithoutJob()) {
       FlinkResult<?> job = installation.connections().flink().runningJob();
-      return job.value().isPresent() ? "" : StackState.JOB_FAILURE + job.reason();
+      return job.value().isPresent() ? "" : "the job does not run: " + job.reason();
     }
     return "";
   }

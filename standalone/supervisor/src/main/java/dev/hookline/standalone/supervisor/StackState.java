@@ -9,7 +9,8 @@ import java.util.Locale;
  * What a supervisor reports about its stack to other commands.
  *
  * @param phase how far the stack is
- * @param message the current step, or why it failed; may be empty
+ * @param message the current step, why the start failed, or why the job of a ready stack did not
+ *     run; may be empty
  * @param supervisor the process that owns the stack; when it ends, the kernel kills all others
  * @param dist the distribution that it runs from
  * @param gatewayConfig the gateway's configuration file
@@ -23,9 +24,6 @@ public record StackState(
     String dist,
     String gatewayConfig,
     List<LocalProcess> processes) {
-  /** Starts the message of a stack that became ready without a running job. */
-  public static final String JOB_FAILURE = "the job does not run: ";
-
   public enum Phase {
     STARTING,
     READY,
@@ -45,6 +43,11 @@ public record StackState(
   /** Whether the supervisor runs. */
   public boolean supervised() {
     return supervisor.isAlive();
+  }
+
+  /** Whether the stack became ready without a running job. */
+  public boolean startedWithoutJob() {
+    return phase == Phase.READY && !message.isEmpty();
   }
 
   /** Whether the stack has a process of this name, such as {@code redis}. */

@@ -113,7 +113,10 @@ public final class Supervisor implements AutoCloseable {
       settings.prepare(step);
       settings
           .redisUnavailableReason()
-          .ifPresent(reason -> terminal.log("running without Redis; counts stay exact. " + reason));
+          .ifPresent(
+              reason ->
+                  terminal.log(
+                      "running without Redis; events are still counted exactly once. " + reason));
       DurableFile.write(home.installationFile(), settings.installationFile().getBytes(UTF_8));
       supervisor = new Supervisor(context, settings, lock, step);
     } catch (IOException e) {
@@ -165,8 +168,7 @@ public final class Supervisor implements AutoCloseable {
     }
     processesChanged();
     jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::jobProblem);
-    String message = jobFailure.map(text -> StackState.JOB_FAILURE + text).orElse("");
-    update(current -> current.with(Phase.READY, message));
+    update(current -> current.with(Phase.READY, jobFailure.orElse("")));
   }
 
   /**
@@ -211,7 +213,7 @@ public final class Supervisor implements AutoCloseable {
   public Supervisor requireJob() {
     if (jobFailure.isPresent()) {
       close();
-      throw HooklineException.error(StackState.JOB_FAILURE + jobFailure.get());
+      throw HooklineException.error("the job does not run: " + jobFailure.get());
     }
     return this;
   }

@@ -104,11 +104,11 @@ class UpCommandTest {
 
   @Test
   void aJobThatFailedAtTheStartIsCheckedAgain() throws Exception {
-    writeState(StackState.JOB_FAILURE + "an old timeout");
+    writeState("an old timeout");
     Map<String, String> environment =
         Map.of("HOOKLINE_FLINK", "http://127.0.0.1:1", "HOOKLINE_AUDITOR_PASSWORD", "unused");
     assertThat(CommandRun.of(home, environment, "up").err())
-        .contains(StackState.JOB_FAILURE)
+        .contains("the job does not run: ")
         .doesNotContain("an old timeout");
   }
 

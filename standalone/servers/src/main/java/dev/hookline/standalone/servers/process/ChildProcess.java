@@ -155,15 +155,18 @@ public final class ChildProcess implements AutoCloseable {
     deletePidFile();
   }
 
+  /** Quotes the line of the log that explains most. The cause has the log's whole tail. */
   private StandaloneException failed(String problem) {
+    String tail = logTail();
     return new StandaloneException(
-        String.format(
-            "%s (pid %d) %s%nlog: %s%n%s",
-            options.name,
-            pid(),
-            problem,
-            options.ownLog == null ? options.log : options.ownLog,
-            logTail()));
+        "%s (pid %d) %s%s (log: %s)"
+            .formatted(
+                options.name,
+                pid(),
+                problem,
+                LogExcerpt.explanation(tail).map(": %.400s"::formatted).orElse(""),
+                options.ownLog == null ? options.log : options.ownLog),
+        new IOException("the log ends with:\n" + tail));
   }
 
   /** Deletes the pid file, unless a newer process has overwritten it. */

@@ -5,6 +5,10 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The end of a log file, for error messages. */
 final class LogExcerpt {
@@ -30,5 +34,26 @@ final class LogExcerpt {
     } catch (IOException e) {
       return "(the log cannot be read: " + e.getMessage() + ")";
     }
+  }
+
+  /**
+   * Returns the last line that {@code cannot start: } marks, from that mark on, or else the last
+   * line outside a stack trace. The job marks its error, because Flink logs its shutdown after it.
+   */
+  static Optional<String> explanation(String excerpt) {
+    Matcher marked = Pattern.compile("cannot start: .*").matcher(excerpt);
+    return marked
+        .results()
+        .map(MatchResult::group)
+        .reduce((earlier, later) -> later)
+        .or(
+            () ->
+                excerpt
+                    .lines()
+                    .map(String::strip)
+                    .filter(
+                        line ->
+                            !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("..."))
+                    .reduce((earlier, later) -> later));
   }
 }

@@ -169,7 +169,7 @@ class CrashIT {
   void rejectsASecondProcessOnTheSameData() {
     assertThatThrownBy(() -> EmbeddedClickHouse.startForTests(directory))
         .isInstanceOf(StandaloneException.class)
-        .hasMessageContaining("Another server instance in same directory is already running");
+        .hasStackTraceContaining("Another server instance in same directory is already running");
     assertThat(writer.ok("SELECT 1")).isEqualTo("1");
   }
 

@@ -20,6 +20,18 @@ class ChildProcessTest {
   @TempDir Path directory;
 
   @Test
+  void aFailureIsExplainedByTheMarkedLineOrElseByTheLastMessage() {
+    assertThat(
+            LogExcerpt.explanation(
+                "INFO starting\nunknown key\n\tat a.B.c(B.java:1)\n\t... 3 more\n"))
+        .contains("unknown key");
+    assertThat(
+            LogExcerpt.explanation(
+                "ERROR Main - cannot start: unknown key\nINFO Stopped the BLOB server"))
+        .contains("cannot start: unknown key");
+  }
+
+  @Test
   void outlivesTheStartingThread() throws Exception {
     ChildProcess[] started = new ChildProcess[1];
     Thread asking = new Thread(() -> started[0] = shell("echo up; exec sleep 900"));
