@@ -3,7 +3,7 @@ package dev.hookline.jobs;
 import dev.hookline.config.Secret;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.objects.ObjectSink;
-import dev.hookline.jobs.reject.DeadLetters;
+import dev.hookline.jobs.reject.DeadLetterSink;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventRows;
@@ -88,7 +88,7 @@ public record WebhookSinks(
         new ObjectSink(new HashMap<>(objects), all),
         hours,
         rejects,
-        DeadLetters.sink(config.kafka()));
+        DeadLetterSink.sink(config.kafka()));
   }
 
   private static Map<String, ClickHouseSink<byte[]>> objectSinks(JobConfig.ClickHouse server) {

@@ -3,8 +3,8 @@ package dev.hookline.gateway;
 import dev.hookline.config.HostCheck;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.IdempotencyStore;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
@@ -101,7 +101,8 @@ public final class Gateway implements AutoCloseable {
       metrics.registerRedis(() -> redis.warmUp(WARM_UP_TIMEOUT));
     }
     server =
-        new GatewayServer(config, new Claims(store, topic::topicId), publisher, clock, metrics);
+        new GatewayServer(
+            config, new ClaimService(store, topic::topicId), publisher, clock, metrics);
     SettingsReloader settings =
         new SettingsReloader(config, loader, server.organisations(), clock, metrics);
     components.push(settings);

@@ -6,8 +6,8 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
@@ -56,8 +56,8 @@ class SettingsReloaderTest {
     Supplier<GatewayConfig> load = () -> Settings.load(file, GatewayConfig.class, Map.of());
     GatewayConfig config = load.get();
     GatewayMetrics metrics = new GatewayMetrics();
-    Claims claims =
-        new Claims(new InMemoryIdempotencyStore(CLOCK, ClaimTtls.DEFAULT), Optional::empty);
+    ClaimService claims =
+        new ClaimService(new InMemoryIdempotencyStore(CLOCK, ClaimTtls.DEFAULT), Optional::empty);
     publisher =
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
     server = new GatewayServer(config, claims, publisher, CLOCK, metrics);

@@ -7,8 +7,8 @@ import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimKey;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
@@ -86,7 +86,7 @@ final class EmbeddedGateway implements AutoCloseable {
     server =
         new GatewayServer(
             config,
-            new Claims(store, () -> Optional.of(topicId)),
+            new ClaimService(store, () -> Optional.of(topicId)),
             new Publisher(mutant, topicId),
             Clock.systemUTC(),
             new GatewayMetrics());

@@ -20,7 +20,7 @@ class DeadLettersAccessTest {
     Map<String, String> settings =
         Map.of("bootstrapServers", "a:1", "clientProperties", file.toString());
     Properties producer =
-        DeadLetters.producerProperties(Settings.of(JobConfig.Kafka.class, settings));
+        DeadLetterSink.producerProperties(Settings.of(JobConfig.Kafka.class, settings));
     assertThat(producer).containsEntry("security.protocol", "SSL").containsEntry("acks", "all");
   }
 }

@@ -11,7 +11,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.http.InFlightRequests.Permit;
+import dev.hookline.gateway.http.InFlightLimiter.Permit;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.custom.CustomProvider;
 import java.io.ByteArrayInputStream;

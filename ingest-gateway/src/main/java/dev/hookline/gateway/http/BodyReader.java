@@ -1,7 +1,7 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.http.InFlightRequests.Permit;
+import dev.hookline.gateway.http.InFlightLimiter.Permit;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads one request body asynchronously, so that a slow sender holds no thread. Size, memory and
  * time are limited. The size is checked while reading, because a body can be chunked or have a
  * false Content-Length. Memory is reserved as bytes arrive, before it is allocated. A newer request
- * can evict this one; see {@link InFlightRequests}.
+ * can evict this one; see {@link InFlightLimiter}.
  *
  * <p>After a rejection the rest of the body is read and discarded, for at most 2 s and 32 MiB. If a
  * server closes a connection with unread bytes, the connection is reset and the sender may not

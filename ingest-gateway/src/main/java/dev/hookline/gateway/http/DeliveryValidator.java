@@ -130,7 +130,7 @@ final class DeliveryValidator {
   }
 
   /** Reserves the memory for a batch's records, and counts the elements in the rate limit. */
-  void admitBatch(Delivery delivery, int elements, InFlightRequests.Permit permit)
+  void admitBatch(Delivery delivery, int elements, InFlightLimiter.Permit permit)
       throws RefusedDeliveryException {
     if (!permit.reserve(delivery.body().length + elements * ELEMENT_OVERHEAD_BYTES, elements > 1)) {
       throw new RefusedDeliveryException(WebhookResponse.busy());
@@ -171,7 +171,7 @@ final class DeliveryValidator {
   }
 
   /** Reserves the additional memory for decoding a form. JSON needs none. */
-  Optional<WebhookResponse> reserveBuffer(Delivery delivery, InFlightRequests.Permit permit) {
+  Optional<WebhookResponse> reserveBuffer(Delivery delivery, InFlightLimiter.Permit permit) {
     boolean form = contentType(delivery).equals(Optional.of(ContentType.FORM));
     return !form || permit.reserve(FORM_DECODING_FACTOR * delivery.body().length)
         ? Optional.empty()

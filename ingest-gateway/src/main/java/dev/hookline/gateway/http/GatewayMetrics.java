@@ -30,7 +30,7 @@ public final class GatewayMetrics {
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  final Refusals refusals = new Refusals(registry);
+  final RefusalCounter refusals = new RefusalCounter(registry);
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
   private final MultiGauge secretMatches =
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
@@ -61,7 +61,7 @@ public final class GatewayMetrics {
         () -> lastClaimSucceeded == 0 && responds.getAsBoolean() ? 1 : lastClaimSucceeded);
   }
 
-  void registerInFlight(InFlightRequests requests) {
+  void registerInFlight(InFlightLimiter requests) {
     gauge("in.flight.bytes", "memory reserved for request bodies", requests::usedBytes);
     gauge("in.flight.limit.bytes", "limit of the memory for request bodies", requests::maxBytes);
     gauge("in.flight.requests", "requests being handled", requests::count);

@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.Claims;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
@@ -34,7 +34,7 @@ public final class GatewayServer implements AutoCloseable {
   /** Connections beyond those of in-flight requests: idle, sending headers, or rejected. */
   static final int SPARE_CONNECTIONS = 1000;
 
-  private final InFlightRequests requests;
+  private final InFlightLimiter requests;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
   private final ThreadPoolExecutor writers;
@@ -44,14 +44,13 @@ public final class GatewayServer implements AutoCloseable {
   /** Creates a server that does not listen yet. The caller closes the publisher. */
   public GatewayServer(
       GatewayConfig config,
-      Claims claims,
+      ClaimService claims,
       EventPublisher publisher,
       Clock clock,
       GatewayMetrics metrics) {
     timer.setRemoveOnCancelPolicy(true);
     GatewayConfig.Limits limits = config.limits();
-    requests =
-        new InFlightRequests(limits.maxInFlightRequests(), limits.maxInFlightBytes().bytes());
+    requests = new InFlightLimiter(limits.maxInFlightRequests(), limits.maxInFlightBytes().bytes());
     writers =
         new ThreadPoolExecutor(
             WRITER_THREADS,
@@ -91,7 +90,7 @@ public final class GatewayServer implements AutoCloseable {
     javalin.jetty.addConnector(
         (jetty, http) -> {
           ServerConnector connector =
-              new LimitedConnections(http, maxConnections, metrics).connector(jetty);
+              new ConnectionLimiter(http, maxConnections, metrics).connector(jetty);
           connector.setHost(listen.getHostString());
           connector.setPort(listen.getPort());
           return connector;

@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.gateway.http.InFlightRequests.Permit;
+import dev.hookline.gateway.http.InFlightLimiter.Permit;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
@@ -38,7 +38,7 @@ final class WebhookEndpoint {
 
   private final DeliveryValidator validator;
   private final WebhookHandler handler;
-  private final InFlightRequests requests;
+  private final InFlightLimiter requests;
   private final Duration requestTimeout;
   private final Clock clock;
   private final ScheduledExecutorService timer;
@@ -47,7 +47,7 @@ final class WebhookEndpoint {
   WebhookEndpoint(
       DeliveryValidator validator,
       WebhookHandler handler,
-      InFlightRequests requests,
+      InFlightLimiter requests,
       Duration requestTimeout,
       Clock clock,
       ScheduledExecutorService timer,
@@ -78,7 +78,7 @@ final class WebhookEndpoint {
 
   /** Handles a GET or HEAD. */
   void handleProbe(Context context) {
-    Handshakes.answerProbe(context, validator, clock.instant());
+    HandshakeResponder.answerProbe(context, validator, clock.instant());
   }
 
   static RequestHeaders headers(Context context) {

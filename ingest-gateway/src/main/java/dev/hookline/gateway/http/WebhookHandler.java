@@ -8,8 +8,8 @@ import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.http.BatchSplitter.Slice;
 import dev.hookline.gateway.idempotency.ClaimOutcome;
-import dev.hookline.gateway.idempotency.Claims;
-import dev.hookline.gateway.idempotency.Claims.Claim;
+import dev.hookline.gateway.idempotency.ClaimService;
+import dev.hookline.gateway.idempotency.ClaimService.Claim;
 import dev.hookline.gateway.idempotency.Transition;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -45,7 +45,7 @@ final class WebhookHandler {
 
   private final DeliveryValidator validator;
   private final RecordLimit recordLimit;
-  private final Claims claims;
+  private final ClaimService claims;
   private final EventPublisher publisher;
   private final Executor writers;
   private final GatewayMetrics metrics;
@@ -58,8 +58,11 @@ final class WebhookHandler {
    * answered as a duplicate.
    */
   private record Attempt(
-      Claims claims, Deadline deadline, Optional<WebhookResponse> refusal, AtomicBoolean failed) {
-    Attempt(Claims claims, Deadline deadline, Optional<WebhookResponse> refusal) {
+      ClaimService claims,
+      Deadline deadline,
+      Optional<WebhookResponse> refusal,
+      AtomicBoolean failed) {
+    Attempt(ClaimService claims, Deadline deadline, Optional<WebhookResponse> refusal) {
       this(claims, deadline, refusal, new AtomicBoolean());
     }
   }
@@ -67,7 +70,7 @@ final class WebhookHandler {
   WebhookHandler(
       DeliveryValidator validator,
       RecordLimit recordLimit,
-      Claims claims,
+      ClaimService claims,
       EventPublisher publisher,
       Executor writers,
       GatewayMetrics metrics) {
@@ -84,7 +87,7 @@ final class WebhookHandler {
   WebhookHandler(
       DeliveryValidator validator,
       RecordLimit recordLimit,
-      Claims claims,
+      ClaimService claims,
       EventPublisher publisher,
       Executor writers,
       GatewayMetrics metrics,
@@ -98,7 +101,7 @@ final class WebhookHandler {
     this.metrics = metrics;
   }
 
-  PendingResponse handle(Delivery delivery, InFlightRequests.Permit permit, Deadline deadline) {
+  PendingResponse handle(Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
         .verify(delivery)
         .or(() -> validator.validateMediaType(delivery))
@@ -107,7 +110,7 @@ final class WebhookHandler {
   }
 
   private PendingResponse decode(
-      Delivery received, InFlightRequests.Permit permit, Deadline deadline) {
+      Delivery received, InFlightLimiter.Permit permit, Deadline deadline) {
     if (!CustomSources.isCustom(received.source())) {
       return handleEvent(received, permit, deadline);
     }
@@ -116,7 +119,8 @@ final class WebhookHandler {
     try {
       Delivery delivery = BodyDecoder.decode(provider, received, permit);
       Optional<WebhookResponse> handshake =
-          Handshakes.answerZoom(provider, delivery.body(), () -> validator.secret(received));
+          HandshakeResponder.answerZoom(
+              provider, delivery.body(), () -> validator.secret(received));
       if (handshake.isPresent()) {
         return PendingResponse.of(handshake.get());
       }
@@ -130,7 +134,7 @@ final class WebhookHandler {
 
   /** Makes all records before it publishes the first, so a refused batch stores nothing. */
   private PendingResponse handleBatch(
-      CustomProvider provider, Delivery batch, InFlightRequests.Permit permit, Deadline deadline)
+      CustomProvider provider, Delivery batch, InFlightLimiter.Permit permit, Deadline deadline)
       throws RefusedDeliveryException {
     List<Slice> slices =
         BatchSplitter.split(batch.body(), provider.description().each().orElseThrow());
@@ -164,7 +168,7 @@ final class WebhookHandler {
   }
 
   private PendingResponse handleEvent(
-      Delivery delivery, InFlightRequests.Permit permit, Deadline deadline) {
+      Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
         .validateBody(delivery)
         .or(() -> validator.reserveBuffer(delivery, permit))

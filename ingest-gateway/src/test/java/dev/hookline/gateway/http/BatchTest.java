@@ -9,8 +9,8 @@ import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -44,9 +44,9 @@ class BatchTest implements EventPublisher {
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
   private final DeliveryValidator validator = new DeliveryValidator(organisations);
-  private final InFlightRequests requests = new InFlightRequests(10, 100_000_000);
-  private final Claims claims =
-      new Claims(
+  private final InFlightLimiter requests = new InFlightLimiter(10, 100_000_000);
+  private final ClaimService claims =
+      new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
           () -> Optional.of("t"));
   private final WebhookHandler handler =

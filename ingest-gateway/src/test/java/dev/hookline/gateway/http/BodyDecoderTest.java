@@ -139,7 +139,7 @@ class BodyDecoderTest {
             name -> Optional.ofNullable(headers.get(name)),
             body.getBytes(ISO_8859_1),
             Instant.EPOCH);
-    InFlightRequests.Permit permit = new InFlightRequests(1, 1 << 20).tryEnter().orElseThrow();
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 1 << 20).tryEnter().orElseThrow();
     return new String(BodyDecoder.decode(PROVIDER, delivery, permit).body(), UTF_8);
   }
 

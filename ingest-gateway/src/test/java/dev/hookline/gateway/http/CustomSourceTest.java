@@ -9,8 +9,8 @@ import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -46,7 +46,7 @@ class CustomSourceTest implements EventPublisher {
       new WebhookHandler(
           validator,
           RecordLimit.DEFAULT,
-          new Claims(
+          new ClaimService(
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
               () -> Optional.of("topic")),
           this,
@@ -176,7 +176,7 @@ class CustomSourceTest implements EventPublisher {
   }
 
   private WebhookResponse handle(Delivery delivery) {
-    InFlightRequests.Permit permit = new InFlightRequests(1, 1_000).tryEnter().orElseThrow();
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 1_000).tryEnter().orElseThrow();
     return handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(3))).response().join();
   }
 

@@ -10,8 +10,8 @@ import dev.hookline.config.Size;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -68,7 +68,7 @@ class MonthLimitTest implements EventPublisher {
       new WebhookHandler(
           validator,
           new RecordLimit(Size.parse("1MiB")),
-          new Claims(
+          new ClaimService(
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
               () -> Optional.of("t")),
           this,
@@ -199,7 +199,7 @@ class MonthLimitTest implements EventPublisher {
                 new Secret(SECRET)));
     Delivery delivery =
         new Delivery(org, source, name -> Optional.ofNullable(headers.get(name)), body, NOW, type);
-    InFlightRequests.Permit permit = new InFlightRequests(1, 100_000_000).tryEnter().orElseThrow();
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 100_000_000).tryEnter().orElseThrow();
     return handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(1))).response().join();
   }
 

@@ -9,8 +9,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -67,8 +67,9 @@ class OpenApiTest {
                 "limits", Map.of("requestTimeout", "19s"),
                 "organisations", Map.of("acme", Map.of("secrets", Map.of("api", List.of(TOKEN))))));
     Clock clock = Clock.fixed(Instant.parse("2026-03-03T00:00:00Z"), ZoneOffset.UTC);
-    Claims claims =
-        new Claims(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), () -> Optional.of("t"));
+    ClaimService claims =
+        new ClaimService(
+            new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), () -> Optional.of("t"));
     gateway = new GatewayServer(config, claims, new Publisher(), clock, new GatewayMetrics());
     port = gateway.start();
   }

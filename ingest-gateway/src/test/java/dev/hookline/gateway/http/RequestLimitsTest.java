@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.gateway.http.InFlightRequests.Permit;
+import dev.hookline.gateway.http.InFlightLimiter.Permit;
 import dev.hookline.secrets.OrganisationConfig.RateLimit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ class RequestLimitsTest {
 
   private final List<String> evicted = new ArrayList<>();
 
-  private Permit enter(InFlightRequests requests, String name, long bytes) {
+  private Permit enter(InFlightLimiter requests, String name, long bytes) {
     Permit permit = requests.tryEnter().orElseThrow();
     permit.onEviction(() -> evicted.add(name));
     assertThat(permit.reserve(bytes)).isTrue();
@@ -23,7 +23,7 @@ class RequestLimitsTest {
 
   @Test
   void reservesBytesUpToTheLimitAndReusesReleasedOnes() {
-    InFlightRequests requests = new InFlightRequests(10, 100);
+    InFlightLimiter requests = new InFlightLimiter(10, 100);
     Permit one = enter(requests, "one", 60);
     Permit two = enter(requests, "two", 40);
     assertThat(one.reserve(1)).as("an older request never evicts a newer one").isFalse();
@@ -39,7 +39,7 @@ class RequestLimitsTest {
 
   @Test
   void evictsOnlyAsManyUnfinishedBodiesAsNeededOldestFirst() {
-    InFlightRequests requests = new InFlightRequests(10, 100);
+    InFlightLimiter requests = new InFlightLimiter(10, 100);
     enter(requests, "complete", 25).markBodyComplete();
     enter(requests, "empty", 0);
     Permit first = enter(requests, "first", 25);
@@ -61,8 +61,8 @@ class RequestLimitsTest {
   /** Wrong signatures hold their complete bodies while they are verified. */
   @Test
   void completeLargeBodiesLeaveAnEighthToOrdinaryOnes() {
-    int ordinary = InFlightRequests.MAX_ORDINARY_BYTES;
-    InFlightRequests requests = new InFlightRequests(10, 32L * ordinary);
+    int ordinary = InFlightLimiter.MAX_ORDINARY_BYTES;
+    InFlightLimiter requests = new InFlightLimiter(10, 32L * ordinary);
     enter(requests, "large", 28L * ordinary).markBodyComplete();
     Permit next = enter(requests, "next", 0);
     assertThat(next.reserve(ordinary + 1L)).isFalse();
@@ -71,7 +71,7 @@ class RequestLimitsTest {
 
   @Test
   void batchesNeitherEvictASmallBodyNorTakeItsMemory() {
-    InFlightRequests requests = new InFlightRequests(10, 800);
+    InFlightLimiter requests = new InFlightLimiter(10, 800);
     Permit single = enter(requests, "single", 10);
     Permit batch = enter(requests, "batch", 0);
     batch.markBodyComplete();
@@ -102,7 +102,7 @@ class RequestLimitsTest {
 
   @Test
   void limitsAndDrainsInFlightRequests() {
-    InFlightRequests requests = new InFlightRequests(1, 100);
+    InFlightLimiter requests = new InFlightLimiter(1, 100);
     enter(requests, "unfinished", 1);
     Permit complete = enter(requests, "complete", 1);
     assertThat(complete.markBodyComplete()).isTrue();

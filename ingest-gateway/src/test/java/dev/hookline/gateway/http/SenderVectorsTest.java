@@ -10,8 +10,8 @@ import dev.hookline.config.Settings;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -85,8 +85,8 @@ class SenderVectorsTest implements EventPublisher {
             .sources();
     InstantSource time = () -> now;
     Clock clock = time.withZone(ZoneOffset.UTC);
-    Claims claims =
-        new Claims(
+    ClaimService claims =
+        new ClaimService(
             new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
             () -> Optional.of("t"));
     gateway =

@@ -7,8 +7,8 @@ import dev.hookline.config.Settings;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -75,8 +75,8 @@ class SignedTextPropertyTest implements EventPublisher {
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
   private final DeliveryValidator validator = new DeliveryValidator(organisations);
-  private final Claims claims =
-      new Claims(
+  private final ClaimService claims =
+      new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty);
   private final WebhookHandler handler =
       new WebhookHandler(validator, RecordLimit.DEFAULT, claims, this, Runnable::run, metrics);
@@ -265,7 +265,7 @@ class SignedTextPropertyTest implements EventPublisher {
   }
 
   private void handle(Delivery delivery) {
-    InFlightRequests.Permit permit = new InFlightRequests(1, 100_000).tryEnter().orElseThrow();
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 100_000).tryEnter().orElseThrow();
     handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(3))).response().join();
   }
 

@@ -8,8 +8,8 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Size;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -45,7 +45,7 @@ class UnsignedSendersIT {
   private final GatewayServer server =
       new GatewayServer(
           config(),
-          new Claims(
+          new ClaimService(
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty),
           new ConfirmingPublisher(),
           Clock.systemUTC(),

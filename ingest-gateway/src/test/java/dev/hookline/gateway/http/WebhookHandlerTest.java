@@ -12,8 +12,8 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.idempotency.ClaimKey;
 import dev.hookline.gateway.idempotency.ClaimOutcome;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.IdempotencyStore;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
@@ -55,8 +55,8 @@ class WebhookHandlerTest {
   private final IdempotencyStore store =
       new InMemoryIdempotencyStore(Clock.systemUTC(), new ClaimTtls(LONG, LONG));
   private final ManualPublisher publisher = new ManualPublisher();
-  private final InFlightRequests.Permit permit =
-      new InFlightRequests(1, 1_000).tryEnter().orElseThrow();
+  private final InFlightLimiter.Permit permit =
+      new InFlightLimiter(1, 1_000).tryEnter().orElseThrow();
   private final WebhookHandler handler = handler(store, Optional.of("topic"));
 
   private WebhookHandler handler(IdempotencyStore claimStore, Optional<String> topicId) {
@@ -65,7 +65,7 @@ class WebhookHandlerTest {
             new OrganisationRegistry(
                 Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
         new RecordLimit(Size.parse("1MiB")),
-        new Claims(claimStore, () -> topicId),
+        new ClaimService(claimStore, () -> topicId),
         publisher,
         Runnable::run,
         new GatewayMetrics());

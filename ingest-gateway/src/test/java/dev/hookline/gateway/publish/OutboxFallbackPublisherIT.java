@@ -10,8 +10,8 @@ import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
@@ -108,8 +108,8 @@ class OutboxFallbackPublisherIT {
     OutboxPublisher postgres = new OutboxPublisher(outbox);
     EventPublisher publisher = new OutboxFallbackPublisher(silentKafka, () -> false, postgres);
     Clock clock = Clock.systemUTC();
-    Claims claims =
-        new Claims(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), Optional::empty);
+    ClaimService claims =
+        new ClaimService(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), Optional::empty);
     GatewayConfig config = Configs.withRequestTimeout(Configs.inMemory("none:9092"), "19s");
     try (GatewayServer server =
         new GatewayServer(config, claims, publisher, clock, new GatewayMetrics())) {

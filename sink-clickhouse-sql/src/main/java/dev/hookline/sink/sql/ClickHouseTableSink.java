@@ -72,7 +72,8 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
       DataStream<RowData> input, int parallelism, Context context) {
     DataStream<RowData> changes = input.keyBy(new PrimaryKeySelector(mapping.primaryKey()));
     if (mapping.positionFields().length > 0) {
-      MovedRows moves = new MovedRows(mapping.declared().type(), mapping.positionFields(), context);
+      MovedRowDeleter moves =
+          new MovedRowDeleter(mapping.declared().type(), mapping.positionFields(), context);
       changes =
           changes
               .flatMap(moves, input.getType())
@@ -81,7 +82,9 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
               .setParallelism(parallelism);
     }
     return changes
-        .map(new RowVersions(clock), context.<RowData>createTypeInformation(mapping.writtenType()))
+        .map(
+            new RowVersionAppender(clock),
+            context.<RowData>createTypeInformation(mapping.writtenType()))
         .uid(options.uid() + "-versions")
         .name("Row versions")
         .setParallelism(parallelism);

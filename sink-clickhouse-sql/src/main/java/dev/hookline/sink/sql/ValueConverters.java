@@ -3,7 +3,7 @@ package dev.hookline.sink.sql;
 import static org.apache.flink.table.types.logical.utils.LogicalTypeChecks.getScale;
 
 import com.google.common.net.InetAddresses;
-import dev.hookline.sink.clickhouse.internal.row.ColumnTypes;
+import dev.hookline.sink.clickhouse.internal.row.CodecResolver;
 import dev.hookline.sink.clickhouse.internal.row.ParsedType;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -48,7 +48,7 @@ record ValueConverters(ZoneId serverZone) {
    * @throws IllegalArgumentException if the ClickHouse type cannot hold Flink's type
    */
   UnaryOperator<Object> of(LogicalType from, String clickHouseType) {
-    ParsedType to = ParsedType.parse(ColumnTypes.valueType(clickHouseType));
+    ParsedType to = ParsedType.parse(CodecResolver.valueType(clickHouseType));
     if (to.name().equals("Nullable")) {
       return of(from, to.arguments().get(0));
     }

@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse;
 
-import dev.hookline.sink.clickhouse.internal.row.ColumnTypes;
+import dev.hookline.sink.clickhouse.internal.row.CodecResolver;
 import java.io.Serializable;
 import java.util.Objects;
 
@@ -19,7 +19,7 @@ public record Column(String name, String type) implements Serializable {
       throw new IllegalArgumentException("a column of type " + type + " has no name");
     }
     try {
-      type = ColumnTypes.canonical(type);
+      type = CodecResolver.canonical(type);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("column '" + name + "': " + e.getMessage(), e);
     }

@@ -4,7 +4,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlockSerializer;
 import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
 import dev.hookline.sink.clickhouse.internal.commit.BlockCommitter;
-import dev.hookline.sink.clickhouse.internal.commit.JobRules;
+import dev.hookline.sink.clickhouse.internal.commit.JobValidator;
 import dev.hookline.sink.clickhouse.internal.commit.PreCommitTopology;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.io.IOException;
@@ -58,8 +58,8 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id, AtomicBoolean hasCh
   @Override
   public DataStream<CommittableMessage<SealedBlock>> addPreCommitTopology(
       DataStream<CommittableMessage<SealedBlock>> blocks) {
-    JobRules.validate(blocks);
-    hasCheckpoints.set(JobRules.hasCheckpoints(blocks.getExecutionEnvironment()));
+    JobValidator.validate(blocks);
+    hasCheckpoints.set(JobValidator.hasCheckpoints(blocks.getExecutionEnvironment()));
     return PreCommitTopology.separateTasks(blocks);
   }
 

@@ -1,7 +1,7 @@
 package dev.hookline.sink.clickhouse;
 
-import dev.hookline.sink.clickhouse.internal.row.JavaTypes;
-import dev.hookline.sink.clickhouse.internal.row.RecordFields;
+import dev.hookline.sink.clickhouse.internal.row.JavaTypeResolver;
+import dev.hookline.sink.clickhouse.internal.row.RecordFieldWriter;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import java.io.Serializable;
 import java.lang.reflect.RecordComponent;
@@ -47,7 +47,7 @@ public final class RecordMapping<R> implements Serializable {
    */
   public RecordMapping<R> withType(Class<?> javaType, String clickHouseType) {
     Map<Class<?>, String> types = new HashMap<>(byJavaType);
-    types.put(JavaTypes.boxed(javaType), clickHouseType);
+    types.put(JavaTypeResolver.boxed(javaType), clickHouseType);
     return new RecordMapping<>(type, types, byColumn);
   }
 
@@ -58,7 +58,8 @@ public final class RecordMapping<R> implements Serializable {
    * @throws IllegalArgumentException if the record has no such column
    */
   public RecordMapping<R> withColumnType(String column, String clickHouseType) {
-    List<String> names = RecordFields.columns(type).stream().map(RecordFields::name).toList();
+    List<String> names =
+        RecordFieldWriter.columns(type).stream().map(RecordFieldWriter::name).toList();
     if (!names.contains(column)) {
       throw new IllegalArgumentException(
           "record %s has no column '%s', only %s".formatted(type.getName(), column, names));
@@ -76,7 +77,7 @@ public final class RecordMapping<R> implements Serializable {
    */
   public TableSchema schema() {
     try {
-      return new TableSchema(RecordFields.columns(type).stream().map(this::column).toList());
+      return new TableSchema(RecordFieldWriter.columns(type).stream().map(this::column).toList());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("record " + type.getName() + ": " + e.getMessage(), e);
     }
@@ -84,7 +85,7 @@ public final class RecordMapping<R> implements Serializable {
 
   /** Returns the mapper for {@link #schema()}. */
   public RowMapper<R> rowMapper() {
-    return new RecordFields<>(type);
+    return new RecordFieldWriter<>(type);
   }
 
   /**
@@ -96,8 +97,9 @@ public final class RecordMapping<R> implements Serializable {
   }
 
   private Column column(RecordComponent component) {
-    String name = RecordFields.name(component);
+    String name = RecordFieldWriter.name(component);
     String override = byColumn.get(name);
-    return Column.of(name, override != null ? override : new JavaTypes(byJavaType).of(component));
+    return Column.of(
+        name, override != null ? override : new JavaTypeResolver(byJavaType).of(component));
   }
 }

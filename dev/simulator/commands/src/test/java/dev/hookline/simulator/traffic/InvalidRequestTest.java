@@ -12,8 +12,8 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -58,7 +58,7 @@ class InvalidRequestTest {
     gateway =
         new GatewayServer(
             config,
-            new Claims(
+            new ClaimService(
                 new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
                 () -> Optional.of("topic")),
             new Publisher(),

@@ -109,11 +109,11 @@ final class TargetCheck {
   /** Returns the views that are not strict and may be inexact, each with the reason. */
   Map<ViewInfo, String> inexactViews() throws QueryFailedException, InterruptedException {
     Map<ViewInfo, String> reasons = new LinkedHashMap<>();
-    SystemTables systemTables = new SystemTables(server, target);
+    SystemTableReader systemTables = new SystemTableReader(server, target);
     TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
     for (ViewInfo view : systemTables.dependentViews(table, found -> true)) {
       if (!view.name().isStrictFor(target)) {
-        new ViewRules(view, table, mode).warning().ifPresent(text -> reasons.put(view, text));
+        new ViewValidator(view, table, mode).warning().ifPresent(text -> reasons.put(view, text));
       }
     }
     return reasons;
@@ -122,7 +122,7 @@ final class TargetCheck {
   private Result runOnce()
       throws TargetValidationException, QueryFailedException, InterruptedException {
     ServerInfo info = ServerInfo.read(server);
-    SystemTables systemTables = new SystemTables(server, target);
+    SystemTableReader systemTables = new SystemTableReader(server, target);
     TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
     boolean derived = target.partitionExpression() == null;
     String partitionKey =
@@ -130,12 +130,12 @@ final class TargetCheck {
             ? table.partitionKey()
             : systemTables.formatExpression(target.partitionExpression());
     List<String> problems = new ArrayList<>(info.problems());
-    problems.addAll(new TableRules(target, table, partitionKey, mode).problems());
+    problems.addAll(new TableValidator(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
       List<ViewInfo> views =
           systemTables.dependentViews(table, found -> found.name().isStrictFor(target));
       for (ViewInfo view : views) {
-        problems.addAll(new ViewRules(view, table, mode).problems());
+        problems.addAll(new ViewValidator(view, table, mode).problems());
         if (table.isPlain()
             && mode == DeliveryMode.EXACTLY_ONCE
             && !ViewRepair.standsAlone(view, views)) {

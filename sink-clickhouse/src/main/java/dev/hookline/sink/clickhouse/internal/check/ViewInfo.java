@@ -24,8 +24,8 @@ record ViewInfo(
     List<String> combiningSteps,
     TableInfo target) {
   /**
-   * What a second insert of the same block does to the view's target. {@link ViewRules} and {@link
-   * ViewRepair} each handle every form.
+   * What a second insert of the same block does to the view's target. {@link ViewValidator} and
+   * {@link ViewRepair} each handle every form.
    */
   enum Form {
     /**

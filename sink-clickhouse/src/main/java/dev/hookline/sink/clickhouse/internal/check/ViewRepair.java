@@ -115,7 +115,7 @@ public final class ViewRepair implements DependentViews {
   private void readViews() throws QueryFailedException, InterruptedException {
     long now = System.nanoTime();
     if (views == null || now - viewsReadAt > MAX_AGE.toNanos()) {
-      SystemTables systemTables = new SystemTables(server, table);
+      SystemTableReader systemTables = new SystemTableReader(server, table);
       TableInfo source = systemTables.table(new TableName(table.database(), table.table()));
       // An inexact view must neither fail a repair nor make the table store a block twice.
       views =
@@ -123,7 +123,7 @@ public final class ViewRepair implements DependentViews {
               source,
               view ->
                   view.name().isStrictFor(table)
-                      || new ViewRules(view, source, DeliveryMode.EXACTLY_ONCE)
+                      || new ViewValidator(view, source, DeliveryMode.EXACTLY_ONCE)
                           .problems()
                           .isEmpty());
       views =

@@ -9,7 +9,7 @@ import com.clickhouse.data.ClickHouseFormat;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
-import dev.hookline.sink.clickhouse.internal.row.ColumnTypes;
+import dev.hookline.sink.clickhouse.internal.row.CodecResolver;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
@@ -212,7 +212,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     InsertSettings insert = new InsertSettings();
     settings.serverSettings().forEach(insert::serverSetting);
     ReservedSettings.sent().forEach(insert::serverSetting);
-    if (ColumnTypes.containsJson(target.schema())) {
+    if (CodecResolver.containsJson(target.schema())) {
       insert.serverSetting(ReservedSettings.JSON_AS_TEXT, "1");
     }
     if (materializedBlock) {

@@ -47,7 +47,7 @@ public record ParsedType(String name, List<String> arguments) {
   }
 
   private static String argument(String argument) {
-    return isLiteral(argument) ? literal(argument) : ColumnTypes.normalized(argument);
+    return isLiteral(argument) ? literal(argument) : CodecResolver.normalized(argument);
   }
 
   /** Parses an argument of Tuple or Nested: a type with an optional name. */
@@ -65,7 +65,7 @@ public record ParsedType(String name, List<String> arguments) {
    */
   public record Element(String name, String type) {
     private String canonical() {
-      String normalized = ColumnTypes.normalized(type);
+      String normalized = CodecResolver.normalized(type);
       return name.isEmpty() ? normalized : name + " " + normalized;
     }
   }

@@ -42,7 +42,7 @@ public final class RowEncoder<T> {
     this.columns = schema.columns();
     this.codecs =
         columns.stream()
-            .map(column -> ColumnTypes.codec(column.type(), buffer))
+            .map(column -> CodecResolver.codec(column.type(), buffer))
             .toArray(ValueCodec[]::new);
     this.offsets = new int[codecs.length];
     this.mapper = mapper;

@@ -30,7 +30,7 @@ final class TypedPaths {
         continue;
       }
       Matcher path = PATH.matcher(argument);
-      Matcher type = TYPE.matcher(path.matches() ? ColumnTypes.valueType(path.group(2)) : "");
+      Matcher type = TYPE.matcher(path.matches() ? CodecResolver.valueType(path.group(2)) : "");
       if (!type.matches()) {
         throw new IllegalArgumentException(
             "type JSON: the sink does not support '"
@@ -52,7 +52,7 @@ final class TypedPaths {
       } else {
         String name = path.group(1).replace("`", "");
         String quoted = name.contains(".") ? "`" + name + "`" : path.group(1);
-        paths.put(name, quoted + " " + ColumnTypes.normalized(path.group(2)));
+        paths.put(name, quoted + " " + CodecResolver.normalized(path.group(2)));
       }
     }
     arguments.addAll(paths.values());

@@ -238,7 +238,7 @@ class ReplaySafetyIT {
         "CREATE MATERIALIZED VIEW $db.three TO $db.hours AS SELECT * FROM $db.hours WHERE n = 0");
 
     try (ServerConnection connection = server.connection(exactlyOnce().target())) {
-      SystemTables systemTables = new SystemTables(connection, exactlyOnce().target());
+      SystemTableReader systemTables = new SystemTableReader(connection, exactlyOnce().target());
       TableInfo base = systemTables.table(new TableName(server.database(), "base"));
       assertThat(systemTables.dependentViews(base, view -> true))
           .extracting(view -> view.name().table())

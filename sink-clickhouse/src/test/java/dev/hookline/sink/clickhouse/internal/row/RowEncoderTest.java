@@ -169,7 +169,7 @@ class RowEncoderTest {
       },
       quoteCharacter = '"')
   void normalizesATypeAsTheServerDoes(String written, String normalized) {
-    assertThat(ColumnTypes.canonical(written)).isEqualTo(normalized);
+    assertThat(CodecResolver.canonical(written)).isEqualTo(normalized);
   }
 
   @ParameterizedTest

@@ -15,7 +15,7 @@ import java.util.Set;
  * first. A complete body is never evicted. Large bodies leave an eighth of the memory to ordinary
  * bodies.
  */
-final class InFlightRequests {
+final class InFlightLimiter {
 
   /** A request that holds more memory than this counts as large. */
   static final int MAX_ORDINARY_BYTES = 2 * 1024 * 1024;
@@ -30,7 +30,7 @@ final class InFlightRequests {
   private long usedBytes;
   private boolean draining;
 
-  InFlightRequests(int maxRequests, long maxBytes) {
+  InFlightLimiter(int maxRequests, long maxBytes) {
     this.maxRequests = maxRequests;
     this.maxBytes = maxBytes;
   }
@@ -113,7 +113,7 @@ final class InFlightRequests {
     /** Reserves more memory. A batch counts as large, because it may wait for other batches. */
     boolean reserve(long bytes, boolean isBatch) {
       List<Permit> evicted = new ArrayList<>();
-      synchronized (InFlightRequests.this) {
+      synchronized (InFlightLimiter.this) {
         boolean isLarge = isBatch || held + bytes > MAX_ORDINARY_BYTES;
         long limit = isLarge ? maxBytes - maxBytes / 8 : maxBytes;
         // All bodies of this size fit into the eighth, so a large body need not evict them.
@@ -141,7 +141,7 @@ final class InFlightRequests {
 
     /** Releases {@code bytes}, or all if fewer are reserved. */
     void release(long bytes) {
-      synchronized (InFlightRequests.this) {
+      synchronized (InFlightLimiter.this) {
         usedBytes -= Math.min(bytes, held);
         held -= Math.min(bytes, held);
       }
@@ -149,7 +149,7 @@ final class InFlightRequests {
 
     /** Releases all memory. The request can reserve none afterwards. */
     void releaseAll() {
-      synchronized (InFlightRequests.this) {
+      synchronized (InFlightLimiter.this) {
         released = true;
         release(held);
       }
@@ -157,19 +157,19 @@ final class InFlightRequests {
 
     /** Protects the request from eviction. Returns false if it was evicted already. */
     boolean markBodyComplete() {
-      synchronized (InFlightRequests.this) {
+      synchronized (InFlightLimiter.this) {
         return unfinished.remove(this);
       }
     }
 
     /** Stops counting the request. */
     void exit() {
-      synchronized (InFlightRequests.this) {
+      synchronized (InFlightLimiter.this) {
         if (!exited) {
           exited = true;
           unfinished.remove(this);
           count--;
-          InFlightRequests.this.notifyAll();
+          InFlightLimiter.this.notifyAll();
         }
       }
     }

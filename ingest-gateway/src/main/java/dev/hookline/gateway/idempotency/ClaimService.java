@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * Claims events. The key has the topic's id, so a recreated topic starts without claims. While the
  * id is unknown, nothing is claimed.
  */
-public final class Claims {
+public final class ClaimService {
 
   private final IdempotencyStore store;
   private final Supplier<Optional<String>> topicId;
@@ -21,14 +21,14 @@ public final class Claims {
    *
    * @param topicId supplies Kafka's topic id, or empty while it is unknown; must not block
    */
-  public Claims(IdempotencyStore store, Supplier<Optional<String>> topicId) {
+  public ClaimService(IdempotencyStore store, Supplier<Optional<String>> topicId) {
     this.store = store;
     this.topicId = topicId;
   }
 
   /** Returns the same claims, {@linkplain IdempotencyStore#forBatches for a batch's elements}. */
-  public Claims forBatches() {
-    return new Claims(store.forBatches(), topicId);
+  public ClaimService forBatches() {
+    return new ClaimService(store.forBatches(), topicId);
   }
 
   /** Claims an event, or gives up after the timeout. The caller completes or releases the claim. */

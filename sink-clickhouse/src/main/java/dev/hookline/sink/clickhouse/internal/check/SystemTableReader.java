@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * Reads the definitions of tables and views from ClickHouse's system tables. Two queries read any
  * number of definitions. A view whose target has a version column needs another query for its plan.
  */
-final class SystemTables {
+final class SystemTableReader {
   private static final String WINDOW = "deduplication_window";
 
   /**
@@ -72,7 +72,7 @@ final class SystemTables {
   private final ServerConnection server;
   private final TargetTable sinkTable;
 
-  SystemTables(ServerConnection server, TargetTable sinkTable) {
+  SystemTableReader(ServerConnection server, TargetTable sinkTable) {
     this.server = server;
     this.sinkTable = sinkTable;
   }

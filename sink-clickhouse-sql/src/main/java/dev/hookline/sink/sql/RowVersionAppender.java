@@ -20,7 +20,7 @@ import org.apache.flink.types.RowKind;
  * It also exceeds every version that any subtask has checkpointed. So a key can move to a subtask
  * whose clock is behind.
  */
-final class RowVersions implements MapFunction<RowData, RowData>, CheckpointedFunction {
+final class RowVersionAppender implements MapFunction<RowData, RowData>, CheckpointedFunction {
   private static final long serialVersionUID = 1L;
 
   @SuppressWarnings("serial") // Java's clocks are serializable
@@ -29,7 +29,7 @@ final class RowVersions implements MapFunction<RowData, RowData>, CheckpointedFu
   private transient ListState<Long> state;
   private transient long lastVersion;
 
-  RowVersions(Clock clock) {
+  RowVersionAppender(Clock clock) {
     this.clock = clock;
   }
 

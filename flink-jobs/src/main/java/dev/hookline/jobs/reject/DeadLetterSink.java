@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes rejected records to the dead-letter topic, with the reason in headers. */
-public final class DeadLetters {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+public final class DeadLetterSink {
+  private static final Logger LOG = LoggerFactory.getLogger(DeadLetterSink.class);
   private static final int MAX_UNCONFIRMED = 1_000;
   private static final int DELIVERY_TIMEOUT_MS = 60_000;
   private static final int REQUEST_TIMEOUT_MS = 20_000;
 
-  private DeadLetters() {}
+  private DeadLetterSink() {}
 
   /**
    * Returns the topic's sink. A checkpoint completes only after the brokers have acknowledged every

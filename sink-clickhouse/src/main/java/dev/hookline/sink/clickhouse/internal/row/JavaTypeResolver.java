@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param overrides types that replace the defaults; the keys are {@linkplain #boxed boxed}
  */
-public record JavaTypes(Map<Class<?>, String> overrides) {
+public record JavaTypeResolver(Map<Class<?>, String> overrides) {
   private static final String TIME = "DateTime64(3, 'UTC')";
   private static final Map<Class<?>, String> DEFAULTS =
       Map.ofEntries(

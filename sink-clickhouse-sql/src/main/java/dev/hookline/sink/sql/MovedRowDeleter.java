@@ -26,7 +26,7 @@ import org.apache.flink.util.Collector;
  * <p>The state has the position of each key that is not deleted. UPDATE_BEFORE cannot replace that
  * state: Flink sends none for a second INSERT of a key, and a join can send it after the new row.
  */
-final class MovedRows extends RichFlatMapFunction<RowData, RowData> {
+final class MovedRowDeleter extends RichFlatMapFunction<RowData, RowData> {
   private static final long serialVersionUID = 1L;
 
   private final FieldGetter[] fields;
@@ -36,7 +36,7 @@ final class MovedRows extends RichFlatMapFunction<RowData, RowData> {
   private transient TypeSerializer<RowData> serializer;
   private transient ValueState<RowData> lastPosition;
 
-  MovedRows(RowType type, int[] positionFields, DynamicTableSink.Context context) {
+  MovedRowDeleter(RowType type, int[] positionFields, DynamicTableSink.Context context) {
     RowType position =
         RowType.of(
             Arrays.stream(positionFields)
@@ -73,7 +73,7 @@ final class MovedRows extends RichFlatMapFunction<RowData, RowData> {
       }
       out.collect(tombstone);
     }
-    if (RowVersions.isRetraction(change)) {
+    if (RowVersionAppender.isRetraction(change)) {
       lastPosition.clear();
     } else {
       // Flink may reuse the memory of the change.

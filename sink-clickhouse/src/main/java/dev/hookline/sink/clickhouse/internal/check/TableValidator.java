@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import static dev.hookline.sink.clickhouse.internal.row.ColumnTypes.valueType;
+import static dev.hookline.sink.clickhouse.internal.row.CodecResolver.valueType;
 
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Validates the target table. Each error says how to fix it. */
-final class TableRules {
+final class TableValidator {
   /** The default of replicated tables. */
   private static final int RECOMMENDED_WINDOW = 10_000;
 
@@ -33,7 +33,7 @@ final class TableRules {
    *
    * @param configuredPartitionKey the sink's partition key in the server's notation
    */
-  TableRules(
+  TableValidator(
       TargetTable target, TableInfo table, String configuredPartitionKey, DeliveryMode mode) {
     this.target = target;
     this.table = table;

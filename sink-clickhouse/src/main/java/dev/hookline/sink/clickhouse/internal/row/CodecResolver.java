@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds the codec of a ClickHouse type. */
-public final class ColumnTypes {
+public final class CodecResolver {
   private static final String SUPPORTED =
       "Int8 to Int256, UInt8 to UInt256, Float32, Float64, Decimal(p, s), Bool, String,"
           + " FixedString(n), Date, Date32, DateTime, DateTime64(p, 'zone'), Enum8('a' = 1, …),"
@@ -28,7 +28,7 @@ public final class ColumnTypes {
   private static final Set<String> ENUMS = Set.of("Enum8", "Enum16");
   private static final int MAX_FIXED_STRING = 0xFF_FFFF;
 
-  private ColumnTypes() {}
+  private CodecResolver() {}
 
   /**
    * Returns a type in the server's notation.
@@ -52,7 +52,7 @@ public final class ColumnTypes {
       case "SimpleAggregateFunction" -> valueType(parsed.arguments().get(1));
       case "Array", "Map" ->
           parsed.arguments().stream()
-              .map(ColumnTypes::valueType)
+              .map(CodecResolver::valueType)
               .collect(Collectors.joining(", ", parsed.name() + "(", ")"));
       default -> type;
     };
@@ -68,7 +68,7 @@ public final class ColumnTypes {
     return switch (parsed.name()) {
       case "JSON" -> true;
       case "SimpleAggregateFunction" -> containsJson(parsed.arguments().get(1));
-      case "Array", "Map" -> parsed.arguments().stream().anyMatch(ColumnTypes::containsJson);
+      case "Array", "Map" -> parsed.arguments().stream().anyMatch(CodecResolver::containsJson);
       case "Tuple", "Nested" ->
           parsed.arguments().stream()
               .anyMatch(argument -> containsJson(ParsedType.element(argument).type()));
@@ -102,7 +102,7 @@ public final class ColumnTypes {
       return parsed.canonical();
     }
     return values.stream()
-        .sorted(Comparator.comparingLong(ColumnTypes::enumNumber))
+        .sorted(Comparator.comparingLong(CodecResolver::enumNumber))
         .collect(Collectors.joining(", ", parsed.name() + "(", ")"));
   }
 

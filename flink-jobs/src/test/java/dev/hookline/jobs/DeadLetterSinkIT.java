@@ -9,7 +9,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.jobs.reject.DeadLetters;
+import dev.hookline.jobs.reject.DeadLetterSink;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.standalone.servers.ServerType;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @SuppressWarnings("try") // Flink declares that closing a writer can throw any exception.
-class DeadLettersIT {
+class DeadLetterSinkIT {
   @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
   private final String servers = STACK.kafka().bootstrapServers();
@@ -69,7 +69,7 @@ class DeadLettersIT {
 
   private SinkWriter<Reject> writer() throws Exception {
     Map<String, String> settings = Map.of("bootstrapServers", servers, "maxRecordSize", "2MiB");
-    return DeadLetters.sink(Settings.of(JobConfig.Kafka.class, settings)).createWriter(null);
+    return DeadLetterSink.sink(Settings.of(JobConfig.Kafka.class, settings)).createWriter(null);
   }
 
   private static Reject reject(String key, int size) {

@@ -25,7 +25,7 @@ import org.eclipse.jetty.server.internal.HttpConnection;
  * <p>At the limit, a new connection closes the one that has gone longest without a new request.
  * Jetty's own connection limit stops accepting instead, which would lock out valid senders.
  */
-final class LimitedConnections extends HttpConnectionFactory implements Connection.Listener {
+final class ConnectionLimiter extends HttpConnectionFactory implements Connection.Listener {
 
   /** Jetty limits only the bytes, and 8 KiB of tiny fields become thousands of objects. */
   static final int MAX_HEADER_FIELDS = 100;
@@ -36,7 +36,7 @@ final class LimitedConnections extends HttpConnectionFactory implements Connecti
   /** Ordered by the start of the last request, or else by opening. */
   private final Set<Connection> open = new LinkedHashSet<>();
 
-  LimitedConnections(HttpConfiguration http, int maxConnections, GatewayMetrics metrics) {
+  ConnectionLimiter(HttpConfiguration http, int maxConnections, GatewayMetrics metrics) {
     super(http);
     this.metrics = metrics;
     this.maxConnections = maxConnections;
@@ -108,7 +108,7 @@ final class LimitedConnections extends HttpConnectionFactory implements Connecti
   private final class LimitedConnection extends HttpConnection {
 
     LimitedConnection(Connector connector, EndPoint endPoint) {
-      super(LimitedConnections.this.getHttpConfiguration(), connector, endPoint);
+      super(ConnectionLimiter.this.getHttpConfiguration(), connector, endPoint);
     }
 
     @Override

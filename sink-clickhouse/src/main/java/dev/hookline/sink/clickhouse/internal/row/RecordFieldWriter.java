@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the record
  */
-public final class RecordFields<R> implements RowMapper<R> {
+public final class RecordFieldWriter<R> implements RowMapper<R> {
   private static final long serialVersionUID = 1L;
   private static final Pattern WORD_START =
       Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
@@ -40,7 +40,7 @@ public final class RecordFields<R> implements RowMapper<R> {
   private transient volatile @Nullable Field fields;
 
   /** Creates the mapper of a record. */
-  public RecordFields(Class<R> type) {
+  public RecordFieldWriter(Class<R> type) {
     this.type = type;
   }
 
@@ -96,7 +96,9 @@ public final class RecordFields<R> implements RowMapper<R> {
 
   private static Field fieldsOf(Class<?> type) {
     Field[] components =
-        Arrays.stream(type.getRecordComponents()).map(RecordFields::field).toArray(Field[]::new);
+        Arrays.stream(type.getRecordComponents())
+            .map(RecordFieldWriter::field)
+            .toArray(Field[]::new);
     return (owner, row) -> {
       for (Field field : components) {
         field.write(owner, row);

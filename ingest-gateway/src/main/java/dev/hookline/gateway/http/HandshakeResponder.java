@@ -20,12 +20,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers the requests with which the sender of a custom source tests its URL. Stores nothing. */
-final class Handshakes {
+final class HandshakeResponder {
 
   private static final String ZOOM_TOKEN = "payload.plainToken";
   private static final PathTree ZOOM_FIELDS = PathTree.of(List.of("event", ZOOM_TOKEN));
 
-  private Handshakes() {}
+  private HandshakeResponder() {}
 
   /** Answers a GET or HEAD. It gets 404 exactly if a POST does, so it reveals nothing more. */
   static void answerProbe(Context context, DeliveryValidator validator, Instant now) {

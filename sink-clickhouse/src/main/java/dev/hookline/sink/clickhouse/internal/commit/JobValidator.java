@@ -14,8 +14,8 @@ import org.apache.flink.streaming.api.transformations.LegacySourceTransformation
 import org.apache.flink.streaming.api.transformations.WithBoundedness;
 
 /** Validates that a job can commit blocks exactly once. */
-public final class JobRules {
-  private JobRules() {}
+public final class JobValidator {
+  private JobValidator() {}
 
   /**
    * Throws an {@link IllegalStateException} if the job would never commit, or could commit a row
@@ -35,7 +35,7 @@ public final class JobRules {
             "execution.checkpointing.checkpoints-after-tasks-finish is false, so the last rows of a stream would be lost: set it to true");
       }
     } else if (!unboundedSources(List.of(blocks.getTransformation()))
-        .allMatch(JobRules::isInputFormat)) {
+        .allMatch(JobValidator::isInputFormat)) {
       throw new IllegalStateException(
           "the stream is unbounded and the job has no checkpoints, so the sink would never write:"
               + " set execution.checkpointing.interval");

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
  * Counts refused deliveries by organisation, source and reason. All URLs that are not configured
  * share one entry. So a stranger can raise a count, but cannot add or name an entry. Thread-safe.
  */
-final class Refusals {
+final class RefusalCounter {
 
   private record Source(String org, String name) {}
 
@@ -36,7 +36,7 @@ final class Refusals {
 
   private BiPredicate<String, String> isConfigured = (org, source) -> false;
 
-  Refusals(MeterRegistry registry) {
+  RefusalCounter(MeterRegistry registry) {
     this.registry = registry;
   }
 

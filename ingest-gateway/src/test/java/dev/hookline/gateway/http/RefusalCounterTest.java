@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.config.Secret;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.idempotency.ClaimService;
 import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** No request of these tests is accepted, so they need no Kafka. */
-class RefusalsTest {
+class RefusalCounterTest {
   private static final String NOW = "2026-03-01T10:00:00Z";
   private static final String SIGNATURE = "X-Hub-Signature-256";
 
@@ -43,7 +43,7 @@ class RefusalsTest {
   private final GatewayServer server =
       new GatewayServer(
           config,
-          new Claims(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), Optional::empty),
+          new ClaimService(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), Optional::empty),
           publisher,
           clock,
           metrics);

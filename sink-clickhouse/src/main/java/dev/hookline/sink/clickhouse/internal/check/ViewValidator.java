@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Validates that a materialized view counts each block once. Each error says how to fix it. */
-final class ViewRules {
+final class ViewValidator {
   private final ViewInfo view;
   private final TableInfo table;
   private final DeliveryMode mode;
@@ -17,7 +17,7 @@ final class ViewRules {
    *
    * @param table the sink's table
    */
-  ViewRules(ViewInfo view, TableInfo table, DeliveryMode mode) {
+  ViewValidator(ViewInfo view, TableInfo table, DeliveryMode mode) {
     this.view = view;
     this.table = table;
     this.mode = mode;
@@ -32,7 +32,7 @@ final class ViewRules {
           "view %s reads %s, whose rows are written again after a restart: map each row into a ReplacingMergeTree(version)"
               .formatted(view.name(), table.name()));
     }
-    return new ViewRules(view, table, DeliveryMode.EXACTLY_ONCE)
+    return new ViewValidator(view, table, DeliveryMode.EXACTLY_ONCE)
         .problems().stream().reduce((first, last) -> last);
   }
 
@@ -117,7 +117,7 @@ final class ViewRules {
 
   /** Checks that each block takes exactly one entry in the target table's deduplication window. */
   private void checkDeduplication(TableInfo target, List<String> problems) {
-    TableRules.checkWindow(target).ifPresent(problems::add);
+    TableValidator.checkWindow(target).ifPresent(problems::add);
     if (!target.partitionKey().isEmpty() && !target.partitionKey().equals(table.partitionKey())) {
       problems.add(
           ("its partition key is '%s', which splits a block into several parts, each with an"
