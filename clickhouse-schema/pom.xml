@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>clickhouse-schema</artifactId>
-  <description>The tables and views in ClickHouse, and the migrator.</description>
+  <description>The pipeline's tables and views in ClickHouse, and the migrator.</description>
 
   <properties>
     <hookline.layer>${layer.pipeline}</hookline.layer>
@@ -29,13 +29,13 @@
 
   <build>
     <plugins>
-      <!-- Tests of other modules use MigratedDatabase and TestDatabase. -->
+      <!-- Tests of other modules use these fixtures. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <id>fixtures</id>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/MigratedDatabase.class</include><include>**/TestDatabase.class</include><include>**/Shop.class</include></includes></configuration>
+            <configuration><includes><include>**/*Database.class</include><include>**/ReleasedDatabase$*.class</include><include>**/SchemaContract.class</include><include>**/StatementProxy.class</include><include>**/Shop.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -30,4 +30,18 @@
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <!-- Tests of other modules erase a person from the simulated Company. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>**/Company.class</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,5 +1,5 @@
 -- Every event, once, without its payload.
--- It reads as the auditor, because the analyst cannot read the table: see V002__users.sql.
+-- It reads as the auditor, because the analyst cannot read the table: see V102__users.sql.
 -- With enable_analyzer = 0, ClickHouse copies a reader's WHERE into the view, where its subqueries would run as the
 -- definer. It does not do that if the WITH clause has a stateful function. The alias is never evaluated, and the
 -- query plan still pushes filters down. Every view with a definer needs this line: see DefinerViewsIT.

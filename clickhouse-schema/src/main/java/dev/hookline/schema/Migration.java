@@ -2,7 +2,6 @@ package dev.hookline.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.clients.clickhouse.SqlFiles;
 import dev.hookline.contract.ContentHash;
 import java.util.Arrays;
 import java.util.List;
@@ -10,10 +9,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A numbered SQL file, such as {@code V003__normalized_events.sql}.
+ * A numbered SQL file, such as {@code V104__events.sql}.
  *
  * @param version the number in the file name, from 1
- * @param name the rest of the file name, such as {@code normalized_events}
+ * @param name the rest of the file name, such as {@code events}
  * @param sql the text with line feeds only, before placeholders are replaced
  */
 public record Migration(int version, String name, String sql) {
@@ -21,12 +20,7 @@ public record Migration(int version, String name, String sql) {
   private static final Pattern FILE_NAME =
       Pattern.compile("V(\\d{3})__([a-z0-9]+(?:_[a-z0-9]+)*)\\.sql");
   private static final String NEEDS_USERS = "-- hookline: needs users\n";
-
-  /** Returns all migrations of this release, by ascending version. */
-  public static List<Migration> all() {
-    SqlFiles files = new SqlFiles(Migration.class, "migrations");
-    return files.list().stream().map(file -> of(file, files.read(file))).toList();
-  }
+  private static final Pattern SKIP_AFTER = Pattern.compile("-- hookline: skip after V(.+)\n");
 
   /**
    * Creates a migration from a file.
@@ -63,6 +57,23 @@ public record Migration(int version, String name, String sql) {
   /** Returns whether Hookline runs without the file, if the migration's user may not apply it. */
   public boolean isOptional() {
     return sql.contains("-- hookline: optional\n");
+  }
+
+  /** Returns whether the file creates the users without which Hookline cannot run. */
+  boolean createsRequiredUsers() {
+    return needsUsers() && !isOptional();
+  }
+
+  /**
+   * Returns whether a database with these versions already has the file's effect. A file of the
+   * baseline names them in a line such as {@code -- hookline: skip after V029 V032}.
+   */
+  boolean isSkippedAfter(List<Integer> recorded) {
+    Matcher line = SKIP_AFTER.matcher(sql);
+    return line.find()
+        && Arrays.stream(line.group(1).split(" V"))
+            .map(Integer::valueOf)
+            .allMatch(recorded::contains);
   }
 
   /** Splits the file into statements. A semicolon at the end of a line ends a statement. */

@@ -1,5 +1,7 @@
 package dev.hookline.schema;
 
+import dev.hookline.clients.clickhouse.ClickHouseException;
+
 /** A migration failed validation or execution. */
 public final class MigrationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -16,6 +18,7 @@ public final class MigrationException extends RuntimeException {
 
   /** Returns whether the user lacks a privilege. */
   public boolean isAccessDenied() {
-    return getMessage().contains("ACCESS_DENIED");
+    return getCause() instanceof ClickHouseException cause
+        && cause.code() == ClickHouseException.ACCESS_DENIED;
   }
 }

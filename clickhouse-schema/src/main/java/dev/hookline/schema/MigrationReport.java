@@ -6,18 +6,16 @@ import java.util.List;
  * The result of a migration run, as file names in order.
  *
  * @param database the database
+ * @param isNewDatabase whether the run found no applied migration
  * @param applied applied by this run
- * @param alreadyApplied applied by an earlier run
- * @param skipped skipped because the server does not support CREATE USER
  * @param denied the statements of optional migrations that the user may not apply
  * @param appliedViews created or replaced by this run, such as {@code views/v_events.sql}
  * @param droppedViews the names of the views that no longer have a file
  */
 public record MigrationReport(
     String database,
+    boolean isNewDatabase,
     List<String> applied,
-    List<String> alreadyApplied,
-    List<String> skipped,
     List<String> denied,
     List<String> appliedViews,
     List<String> droppedViews) {}

@@ -13,13 +13,11 @@ import dev.hookline.schema.internal.Privileges;
 import dev.hookline.schema.internal.ViewMigrator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the pending files of {@code migrations/}, and then the changed files of {@code views/}.
+ * Applies the pending migrations of each {@link Schema}, and then the changed views of all.
  *
  * <p>A migration is recorded after its last statement, and every statement is idempotent. So a
  * migration that failed half-way runs again from its start, and two processes may migrate at the
@@ -31,33 +29,40 @@ public final class Migrator {
   private static final Logger LOG = LoggerFactory.getLogger(Migrator.class);
 
   private final MigrationSettings settings;
-  private final List<Migration> migrations;
-  private final List<View> views;
+  private final List<Schema> schemas;
+  private final MigrationClient client;
+  private final ClusterCheck cluster;
+  private final SqlTemplate template;
 
-  /** Uses the migrations and views of this release. */
+  /** Uses the schemas of this build. */
   public Migrator(MigrationSettings settings) {
-    this(settings, Migration.all(), View.all());
+    this(settings, Schema.all());
   }
 
-  /** Uses the given migrations, by ascending version, and the given views. */
-  public Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views) {
+  /** Uses the given schemas, of which the first is the pipeline's. */
+  public Migrator(MigrationSettings settings, List<Schema> schemas) {
     this.settings = settings;
-    this.migrations = List.copyOf(migrations);
-    this.views = List.copyOf(views);
+    this.schemas = List.copyOf(schemas);
+    this.client = new MigrationClient(settings);
+    this.cluster = new ClusterCheck(client, settings);
+    this.template =
+        new SqlTemplate()
+            .identifier("database", settings.database())
+            .text("job_password_sha256", sha256(settings.jobPassword()))
+            .text("auditor_password_sha256", sha256(settings.auditorPassword()))
+            .text("writer_password_sha256", sha256(settings.writerPassword()))
+            .text("analyst_password_sha256", sha256(settings.analystPassword()));
   }
 
   /** Returns the problems that would stop {@link #migrate}, each with its fix. Changes nothing. */
   public List<String> check() {
-    MigrationClient client = new MigrationClient(settings);
-    ClusterCheck cluster = new ClusterCheck(client, settings);
-    MigrationLog log = new MigrationLog(client);
     List<String> problems = new ArrayList<>();
     List<Runnable> checks =
         List.of(
             cluster::refuseUnsupportedEngines,
             cluster::beforeMigration,
-            () -> validate(log.read()),
-            () -> checkPrivileges(client, log));
+            () -> schemas.forEach(schema -> log(schema).validVersions()),
+            this::checkPrivileges);
     for (Runnable check : checks) {
       try {
         check.run();
@@ -71,9 +76,15 @@ public final class Migrator {
     return problems.stream().distinct().toList();
   }
 
-  /** Checks only until V002 has created the users, because an upgrade needs fewer privileges. */
-  private void checkPrivileges(MigrationClient client, MigrationLog log) {
-    if (hasUsers(client) && log.read().stream().noneMatch(entry -> entry.version() == 2)) {
+  /** Checks only until the users are created, because an upgrade needs fewer privileges. */
+  private void checkPrivileges() {
+    Schema pipeline = schemas.get(0);
+    List<Integer> recorded = log(pipeline).validVersions();
+    boolean createsUsers =
+        pipeline.migrations().stream()
+            .filter(Migration::createsRequiredUsers)
+            .anyMatch(file -> !recorded.contains(file.version()) && !file.isSkippedAfter(recorded));
+    if (createsUsers && hasUsers()) {
       List<String> grants = Privileges.missing(client, settings);
       if (!grants.isEmpty()) {
         throw new MigrationException(
@@ -90,60 +101,60 @@ public final class Migrator {
    *     times out
    */
   public MigrationReport migrate() {
-    SqlTemplate template =
-        new SqlTemplate()
-            .identifier("database", settings.database())
-            .text("job_password_sha256", sha256(settings.jobPassword()))
-            .text("auditor_password_sha256", sha256(settings.auditorPassword()))
-            .text("writer_password_sha256", sha256(settings.writerPassword()))
-            .text("analyst_password_sha256", sha256(settings.analystPassword()));
-    MigrationClient client = new MigrationClient(settings);
-    ClusterCheck cluster = new ClusterCheck(client, settings);
     cluster.refuseUnsupportedEngines();
     cluster.beforeMigration();
-    MigrationLog log = new MigrationLog(client);
-    List<MigrationLog.Entry> recorded = log.read();
-    validate(recorded);
+    List<List<Integer>> recorded =
+        schemas.stream().map(schema -> log(schema).validVersions()).toList();
     List<String> applied = new ArrayList<>();
-    List<String> alreadyApplied = new ArrayList<>();
-    List<String> skipped = new ArrayList<>();
     List<String> denied = new ArrayList<>();
-    for (Migration migration : migrations) {
-      String file = migration.fileName();
-      if (recorded.stream().anyMatch(entry -> entry.version() == migration.version())) {
-        alreadyApplied.add(file);
-      } else if (migration.needsUsers() && !hasUsers(client)) {
-        skipped.add(file);
-        LOG.info("Skipped {}: this server does not support CREATE USER", file);
-      } else if (apply(client, template, migration, denied)) {
-        if (migration.needsUsers() && !migration.isOptional() && !settings.cluster().isEmpty()) {
-          requireQuorum(client);
-        }
-        log.add(migration);
-        applied.add(file);
-        LOG.info("Applied {} to {}", file, settings.database());
-      }
+    for (int i = 0; i < schemas.size(); i++) {
+      applied.addAll(applyPending(schemas.get(i), recorded.get(i), denied));
     }
-    ViewMigrator viewMigrator = new ViewMigrator(client, template, views);
+    ViewMigrator viewMigrator = new ViewMigrator(client, template, schemas);
     List<String> appliedViews = viewMigrator.apply();
     List<String> droppedViews = viewMigrator.dropObsolete();
     cluster.afterMigration();
+    boolean isNew = recorded.get(0).isEmpty();
     return new MigrationReport(
-        settings.database(), applied, alreadyApplied, skipped, denied, appliedViews, droppedViews);
+        settings.database(), isNew, applied, denied, appliedViews, droppedViews);
+  }
+
+  /** Returns the names of the files that it has applied. */
+  private List<String> applyPending(Schema schema, List<Integer> recorded, List<String> denied) {
+    List<String> applied = new ArrayList<>();
+    for (Migration migration : schema.migrations()) {
+      if (recorded.contains(migration.version())) {
+        continue;
+      }
+      if (migration.isSkippedAfter(recorded)) {
+        log(schema).add(migration);
+      } else if (migration.needsUsers() && !hasUsers()) {
+        LOG.info("Skipped {}: this server does not support CREATE USER", migration.fileName());
+      } else if (apply(migration, denied)) {
+        if (migration.createsRequiredUsers() && !settings.cluster().isEmpty()) {
+          requireQuorum();
+        }
+        log(schema).add(migration);
+        applied.add(migration.fileName());
+        LOG.info("Applied {} to {}", migration.fileName(), settings.database());
+      }
+    }
+    return applied;
+  }
+
+  private MigrationLog log(Schema schema) {
+    return new MigrationLog(client, schema, settings.database());
   }
 
   /** Returns false if it has added statements of an optional migration to {@code denied}. */
-  private static boolean apply(
-      MigrationClient client, SqlTemplate template, Migration migration, List<String> denied) {
+  private boolean apply(Migration migration, List<String> denied) {
     boolean complete = true;
     int number = 0;
     for (String statement : migration.statements()) {
       number++;
       String sql = template.fill(statement);
       try {
-        for (String narrowed : Privileges.narrow(sql)) {
-          client.execute(narrowed, migration.fileName() + ", statement " + number);
-        }
+        client.execute(sql, migration.fileName() + ", statement " + number);
       } catch (MigrationException e) {
         // After a denied CREATE USER, each statement about that user fails with another error.
         if (!migration.isOptional() || (denied.isEmpty() && !e.isAccessDenied())) {
@@ -161,7 +172,7 @@ public final class Migrator {
   }
 
   /** Returns whether CREATE USER works. The embedded engine has no writable user directory. */
-  private static boolean hasUsers(MigrationClient client) {
+  private boolean hasUsers() {
     Sql writableDirectories =
         Sql.of(
             "SELECT name FROM system.user_directories WHERE type IN ('local_directory', 'replicated', 'memory')");
@@ -181,50 +192,10 @@ public final class Migrator {
    * Makes inserts wait for a majority of the replicas. Otherwise the loss of one replica could lose
    * checkpointed rows.
    */
-  private static void requireQuorum(MigrationClient client) {
+  private void requireQuorum() {
     for (String user : List.of(MigrationSettings.JOB, MigrationSettings.WRITER)) {
       client.execute(
           "ALTER USER " + user + " MODIFY SETTINGS insert_quorum = 'auto'", "setting the quorum");
-    }
-  }
-
-  private void validate(List<MigrationLog.Entry> recorded) {
-    Map<Integer, Migration> files = new TreeMap<>();
-    migrations.forEach(migration -> files.put(migration.version(), migration));
-    int newest = 0;
-    for (MigrationLog.Entry entry : recorded) {
-      newest = Math.max(newest, entry.version());
-      Migration file = files.get(entry.version());
-      if (file == null) {
-        throw new MigrationException(
-            String.format(
-                "the database %s was migrated by a newer release: it has migration %d (%s), which"
-                    + " this release lacks. Nothing was changed. Start the newer release, or see"
-                    + " 'Go back' in docs/operate/upgrade.md",
-                settings.database(), entry.version(), entry.name()));
-      }
-      if (!entry.checksum().equals(file.checksum())) {
-        throw new MigrationException(
-            String.format(
-                "%s was changed after it had been applied to %s as %s: the checksum was %s and is now"
-                    + " %s. Restore the file, and put the change into a new migration",
-                file.fileName(),
-                settings.database(),
-                entry.name(),
-                entry.checksum(),
-                file.checksum()));
-      }
-    }
-    recorded.forEach(entry -> files.remove(entry.version()));
-    for (Migration missing : files.values()) {
-      // a migration that needs users may have been skipped by an earlier run
-      if (missing.version() < newest && !missing.needsUsers()) {
-        throw new MigrationException(
-            String.format(
-                "%s was never applied to %s, which is already at version %d. Give the file a higher"
-                    + " number than that",
-                missing.fileName(), settings.database(), newest));
-      }
     }
   }
 }

@@ -1,7 +1,6 @@
 package dev.hookline.schema;
 
 import dev.hookline.clients.clickhouse.Literals;
-import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -54,11 +53,10 @@ public record View(String name, Kind kind, String clauses, String select, String
           "(?s)CREATE (MATERIALIZED )?VIEW \\$\\{database}\\.(\\w+)(.*?)\\sAS *\n(.+?);?");
   private static final Pattern REFERENCE = Pattern.compile("\\$\\{database}\\.(\\w+)");
 
-  /** Returns all views of this release. Each view follows the views that it reads. */
+  /** Returns the views of all schemas. Each view follows the views that it reads. */
   public static List<View> all() {
-    SqlFiles files = new SqlFiles(View.class, "views");
     return inDependencyOrder(
-        files.list().stream().map(file -> of(file, files.read(file))).toList());
+        Schema.all().stream().flatMap(schema -> schema.views().stream()).toList());
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A database with Hookline's schema, which the test classes of a JVM use one after another. It is
- * migrated once, and again only after a test has changed its tables or views.
+ * A database with the schemas on the class path, which the test classes of a JVM use one after
+ * another. It is migrated once, and again only after a test has changed its tables or views.
  */
 public record MigratedDatabase(EmbeddedClickHouse server, String name) {
 
@@ -23,7 +23,7 @@ public record MigratedDatabase(EmbeddedClickHouse server, String name) {
   private static final String TABLES_WITH_ROWS =
       """
       SELECT DISTINCT table FROM system.parts
-      WHERE database = currentDatabase() AND active AND table <> 'schema_migrations'
+      WHERE database = currentDatabase() AND active AND NOT startsWith(table, 'schema_migrations')
       """;
 
   /** The definitions of each database's tables and views, as the migration left them. */

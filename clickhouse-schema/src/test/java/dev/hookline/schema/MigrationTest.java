@@ -3,9 +3,13 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,34 +18,23 @@ class MigrationTest {
 
   @Test
   void releasedMigrationsAreUnchanged() throws IOException {
-    String directory = "clickhouse-schema/src/main/resources/migrations";
-    assertThat(Releases.ofCheckout().validateMigrations(directory)).isEmpty();
-  }
-
-  @Test
-  void versionsAscendWithoutGaps() {
-    assertThat(Migration.all())
-        .extracting(Migration::version)
-        .isEqualTo(IntStream.rangeClosed(1, Migration.all().size()).boxed().toList());
-  }
-
-  @Test
-  void noMigrationCreatesAView() {
-    assertThat(Migration.all())
-        .allSatisfy(file -> assertThat(file.sql()).doesNotContainPattern("CREATE [A-Z ]*VIEW "));
-  }
-
-  @Test
-  void everyStatementCanRunTwice() {
-    for (Migration migration : Migration.all()) {
-      assertThat(migration.statements())
-          .as(migration.fileName())
-          .isNotEmpty()
-          .allMatch(
-              statement ->
-                  statement.matches(
-                      "(?s).*( IF NOT EXISTS\\s|GRANT |REVOKE | MODIFY (SETTINGS?|COLUMN) | COMMENT COLUMN | MATERIALIZE INDEX | WHERE payload IS NULL |INSERT INTO \\S+accounts ).*"));
+    Path root = Releases.ofCheckout().root();
+    Set<Path> directories = new HashSet<>();
+    for (Path file : Checkout.filesOfAllModules("src/main/resources/migrations")) {
+      directories.add(root.relativize(file.getParent()));
     }
+    assertThat(directories).isNotEmpty();
+    for (Path directory : directories) {
+      assertThat(Releases.ofCheckout().validateMigrations(directory.toString(), "0.4.0")).isEmpty();
+    }
+  }
+
+  @Test
+  void aFileIsSkippedOnlyAfterAllMigrationsThatItNames() {
+    Migration file = Migration.of("V101__a.sql", "-- hookline: skip after V029 V032\nSELECT 1");
+    assertThat(file.isSkippedAfter(List.of(1, 29, 32))).isTrue();
+    assertThat(file.isSkippedAfter(List.of(1, 32))).isFalse();
+    assertThat(Migration.of("V101__a.sql", "SELECT 1").isSkippedAfter(List.of(1))).isFalse();
   }
 
   @Test

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.Test;
 /** Migrations on a server with or without support for CREATE USER. */
 abstract class MigratorContract {
 
-  protected static final Migration LOG = Migration.all().get(0);
+  protected static final Migration LOG = Schema.pipeline().migrations().get(0);
   protected static final Migration TABLE =
       Migration.of(
-          "V002__a.sql", "CREATE TABLE IF NOT EXISTS ${database}.a (x Int8) ENGINE = Memory;");
+          "V102__a.sql", "CREATE TABLE IF NOT EXISTS ${database}.a (x Int8) ENGINE = Memory;");
   private static final Migration LATER =
       Migration.of(
-          "V003__b.sql", "CREATE TABLE IF NOT EXISTS ${database}.b (x Int8) ENGINE = Memory;");
+          "V103__b.sql", "CREATE TABLE IF NOT EXISTS ${database}.b (x Int8) ENGINE = Memory;");
 
   private TestDatabase database;
 
@@ -38,7 +38,8 @@ abstract class MigratorContract {
   protected abstract boolean hasUsers();
 
   private List<String> files() {
-    return Migration.all().stream()
+    return Schema.all().stream()
+        .flatMap(schema -> schema.migrations().stream())
         .filter(migration -> hasUsers() || !migration.needsUsers())
         .map(Migration::fileName)
         .toList();
@@ -69,7 +70,8 @@ abstract class MigratorContract {
     assertThat(first.appliedViews()).hasSameSizeAs(View.all());
     assertThat(second.applied()).isEmpty();
     assertThat(second.appliedViews()).isEmpty();
-    assertThat(second.alreadyApplied()).isEqualTo(first.applied());
+    assertThat(first.isNewDatabase()).isTrue();
+    assertThat(second.isNewDatabase()).isFalse();
     assertThat(recorded()).isEqualTo(recorded).hasSize(first.applied().size());
   }
 
@@ -77,17 +79,17 @@ abstract class MigratorContract {
   void theLogRecordsVersionNameAndChecksum() {
     database.migrate(List.of(LOG, TABLE));
     assertThat(recorded())
-        .containsExactly("1 schema_migrations " + LOG.checksum(), "2 a " + TABLE.checksum());
+        .containsExactly("101 schema_migrations " + LOG.checksum(), "102 a " + TABLE.checksum());
   }
 
   @Test
   void aChangedMigrationIsRejectedWithBothChecksums() {
     database.migrate(List.of(LOG, TABLE));
-    Migration changed = Migration.of("V002__a.sql", TABLE.sql() + "-- a word\n");
+    Migration changed = Migration.of("V102__a.sql", TABLE.sql() + "-- a word\n");
 
     assertThatThrownBy(() -> database.migrate(List.of(LOG, changed, LATER)))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("V002__a.sql was changed")
+        .hasMessageContaining("V102__a.sql was changed")
         .hasMessageContaining(TABLE.checksum())
         .hasMessageContaining(changed.checksum())
         .hasMessageContaining("new migration");
@@ -99,8 +101,8 @@ abstract class MigratorContract {
     database.migrate(List.of(LOG, LATER));
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE, LATER)))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("V002__a.sql")
-        .hasMessageContaining("already at version 3");
+        .hasMessageContaining("V102__a.sql")
+        .hasMessageContaining("already at version 103");
     assertThat(tables()).doesNotContain("a");
   }
 
@@ -109,22 +111,22 @@ abstract class MigratorContract {
     database.migrate(List.of(LOG, TABLE, LATER));
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE)))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("was migrated by a newer release: it has migration 3 (b)");
+        .hasMessageContaining("was migrated by a newer release: it has migration 103 (b)");
   }
 
   @Test
   void aPartlyAppliedMigrationRunsAgainFromItsStart() {
     String first = "CREATE TABLE IF NOT EXISTS ${database}.half (x Int8) ENGINE = Memory;\n";
-    Migration failing = Migration.of("V002__two.sql", first + "SELECT throwIf(1, 'died here');");
+    Migration failing = Migration.of("V102__two.sql", first + "SELECT throwIf(1, 'died here');");
     assertThatThrownBy(() -> database.migrate(List.of(LOG, failing)))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("V002__two.sql, statement 2")
+        .hasMessageContaining("V102__two.sql, statement 2")
         .hasMessageContaining("died here");
     assertThat(tables()).contains("half");
     assertThat(recorded()).hasSize(1);
 
-    Migration repaired = Migration.of("V002__two.sql", first + TABLE.sql());
-    assertThat(database.migrate(List.of(LOG, repaired)).applied()).containsExactly("V002__two.sql");
+    Migration repaired = Migration.of("V102__two.sql", first + TABLE.sql());
+    assertThat(database.migrate(List.of(LOG, repaired)).applied()).containsExactly("V102__two.sql");
     assertThat(tables()).contains("half", "a");
   }
 
@@ -139,7 +141,7 @@ abstract class MigratorContract {
       }
       for (Future<MigrationReport> report : reports) {
         MigrationReport done = report.get(5, TimeUnit.MINUTES);
-        assertThat(done.applied().size() + done.alreadyApplied().size()).isEqualTo(files().size());
+        assertThat(done.applied()).isSubsetOf(files());
       }
     } finally {
       runners.shutdownNow();
@@ -153,7 +155,7 @@ abstract class MigratorContract {
   @Test
   void twoDifferentRecordsOfOneVersionAreRejected() {
     database.migrate(List.of(LOG, TABLE));
-    database.run("INSERT INTO DB.schema_migrations VALUES (2, 'other', 'abc', now64(3))");
+    database.run("INSERT INTO DB.schema_migrations VALUES (102, 'other', 'abc', now64(3))");
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE)))
         .isInstanceOf(MigrationException.class)
         .hasMessageContaining("as other")
@@ -186,16 +188,16 @@ abstract class MigratorContract {
             all.analystPassword(),
             Duration.ofMillis(700),
             "");
-    Migration slow = Migration.of("V002__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
+    Migration slow = Migration.of("V102__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
     database.migrate(List.of(LOG));
-    Migrator migrator = new Migrator(shortTimeout, List.of(LOG, slow), List.of());
+    Migrator migrator = TestDatabase.migrator(shortTimeout, List.of(LOG, slow), List.of());
     await("the timeout of the slow statement")
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(
             () ->
                 assertThatThrownBy(migrator::migrate)
                     .isInstanceOf(MigrationException.class)
-                    .hasMessageContaining("V002__slow.sql"));
+                    .hasMessageContaining("V102__slow.sql"));
     assertThat(recorded()).as("recorded migrations").hasSize(1);
   }
 
@@ -212,7 +214,7 @@ abstract class MigratorContract {
 
   protected final List<String> recorded() {
     return database.rows(
-        "SELECT version, name, checksum FROM DB.schema_migrations FINAL ORDER BY version");
+        "SELECT DISTINCT version, name, checksum FROM merge('DB', '^schema_migrations') ORDER BY version");
   }
 
   private List<String> tables() {

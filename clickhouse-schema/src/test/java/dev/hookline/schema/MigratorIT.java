@@ -31,18 +31,17 @@ class MigratorIT extends MigratorContract {
   @Test
   void theUsersAreSkippedAndNotRecordedOnAServerWithoutUsers() {
     for (int run = 0; run < 2; run++) {
-      assertThat(database().migrate(Migration.all().subList(0, 3)).skipped())
-          .containsExactly("V002__users.sql");
+      database().migrate(Schema.pipeline().migrations().subList(0, 4));
     }
-    assertThat(recorded()).noneMatch(line -> line.contains("users"));
+    assertThat(recorded()).hasSize(2).noneMatch(line -> line.contains("users"));
   }
 
   @Test
   void aSkippedMigrationMayBeFollowedByAppliedOnes() {
-    Migration users = Migration.of("V002__u.sql", "-- hookline: needs users\nSELECT 1;");
-    Migration third = Migration.of("V003__a.sql", TABLE.sql());
-    assertThat(database().migrate(List.of(LOG, users, third)).applied()).contains("V003__a.sql");
-    assertThat(database().migrate(List.of(LOG, users, third)).skipped()).hasSize(1);
+    Migration users = Migration.of("V102__u.sql", "-- hookline: needs users\nSELECT 1;");
+    Migration third = Migration.of("V103__a.sql", TABLE.sql());
+    assertThat(database().migrate(List.of(LOG, users, third)).applied()).contains("V103__a.sql");
+    assertThat(database().migrate(List.of(LOG, users, third)).applied()).isEmpty();
   }
 
   @Test
@@ -55,19 +54,21 @@ class MigratorIT extends MigratorContract {
                 STACK.clickHouse().passwordOf(Password.MIGRATION),
                 "p")
             .withDatabase(database().settings().database());
-    Migration optional = Migration.of("V002__u.sql", "-- hookline: optional\n" + alter);
-    Migration required = Migration.of("V002__u.sql", alter);
+    Migration optional = Migration.of("V102__u.sql", "-- hookline: optional\n" + alter);
+    Migration required = Migration.of("V102__u.sql", alter);
 
-    MigrationReport report = new Migrator(restricted, List.of(LOG, optional), List.of()).migrate();
+    MigrationReport report =
+        TestDatabase.migrator(restricted, List.of(LOG, optional), List.of()).migrate();
 
     assertThat(report.denied()).singleElement().asString().endsWith(alter);
     assertThat(recorded()).hasSize(1);
-    assertThatThrownBy(() -> new Migrator(restricted, List.of(LOG, required), List.of()).migrate())
+    assertThatThrownBy(
+            () -> TestDatabase.migrator(restricted, List.of(LOG, required), List.of()).migrate())
         .hasMessageContaining("ACCESS_DENIED");
 
-    Migration dependent = Migration.of("V003__u.sql", "-- hookline: optional\nSELECT missing");
+    Migration dependent = Migration.of("V103__u.sql", "-- hookline: optional\nSELECT missing");
     assertThat(
-            new Migrator(restricted, List.of(LOG, optional, dependent), List.of())
+            TestDatabase.migrator(restricted, List.of(LOG, optional, dependent), List.of())
                 .migrate()
                 .denied())
         .as("a later file may need what was denied")
@@ -88,27 +89,5 @@ class MigratorIT extends MigratorContract {
             "GRANT CREATE USER ON hookline_* TO `hookline_migration`;",
             "GRANT SELECT ON system.parts TO `hookline_migration` WITH GRANT OPTION;")
         .noneMatch(grant -> grant.contains("SET DEFINER"));
-  }
-
-  @Test
-  void theEarlierProgressHoldsForAllOrganisationsEvenIfItsMigrationRunsTwice() {
-    List<Migration> files = Migration.all();
-    String create =
-        files.get(10).statements().stream()
-            .filter(statement -> statement.contains(".fact_progress"))
-            .findFirst()
-            .orElseThrow();
-    String oldRow = "INSERT INTO ${database}.fact_progress VALUES ('2026-01-01 00:00:00')";
-    String alter = files.get(20).sql();
-    String sql = create + ";\n" + oldRow + ";\n" + alter + alter;
-    database().migrate(List.of(LOG, Migration.of("V002__progress.sql", sql)));
-
-    database().run("INSERT INTO DB.fact_progress VALUES ('acme', '2027-01-01 00:00:00')");
-    database().run("OPTIMIZE TABLE DB.fact_progress FINAL");
-    assertThat(
-            database()
-                .rows(
-                    "SELECT concat(org, ':', toString(toYear(current_at))) FROM DB.fact_progress FINAL"))
-        .containsExactlyInAnyOrder(":2026", "acme:2027");
   }
 }

@@ -2,16 +2,20 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.schema.internal.Privileges;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PrivilegesTest {
@@ -23,7 +27,8 @@ class PrivilegesTest {
     String guide =
         Files.readString(Path.of(System.getProperty("hookline.root"), "docs/install/servers.md"));
 
-    assertThat(systemGrants(guide)).hasSameElementsAs(systemGrants(statements(Migration.all())));
+    assertThat(systemGrants(guide))
+        .hasSameElementsAs(systemGrants(statements(Schema.pipeline().migrations())));
   }
 
   /** The embedded engine's writer reads all system tables, so no other test would miss a grant. */
@@ -42,24 +47,61 @@ class PrivilegesTest {
     }
     needed.remove("SELECT ON system.user_directories"); // Migrator handles a denial
 
-    assertThat(needed).isNotEmpty().isSubsetOf(systemGrants(statements(Migration.all())));
+    assertThat(needed)
+        .isNotEmpty()
+        .isSubsetOf(systemGrants(statements(Schema.pipeline().migrations())));
   }
 
   @Test
   void onlyAnOptionalMigrationGrantsFileAndS3() {
-    List<Migration> required = Migration.all().stream().filter(file -> !file.isOptional()).toList();
+    List<Migration> required =
+        Schema.pipeline().migrations().stream().filter(file -> !file.isOptional()).toList();
 
     assertThat(statements(required)).doesNotContain("GRANT FILE", "GRANT S3");
-    assertThat(statements(Migration.all())).contains("GRANT FILE ON", "GRANT S3 ON");
+    assertThat(statements(Schema.pipeline().migrations())).contains("GRANT FILE ON", "GRANT S3 ON");
+  }
+
+  @Test
+  void anUpgradeLeavesTheSameSettingsAndGrantsAsTheBaseline() throws IOException {
+    Path frozen = Path.of(System.getProperty("hookline.root"), "dev/releases/0.4.0/users.sql");
+    Migration released = Migration.of("V002__users.sql", Files.readString(frozen));
+    List<Integer> allApplied = IntStream.rangeClosed(1, 43).boxed().toList();
+    Map<Boolean, List<Migration>> isBaseline =
+        Schema.pipeline().migrations().stream()
+            .filter(Migration::needsUsers)
+            .collect(Collectors.partitioningBy(file -> file.isSkippedAfter(allApplied)));
+    Set<String> baseline = settingsAndGrants(isBaseline.get(true));
+    Set<String> upgrade = settingsAndGrants(isBaseline.get(false));
+
+    Set<String> upgraded = settingsAndGrants(List.of(released));
+    upgraded.addAll(upgrade);
+    assertThat(upgraded)
+        .isEqualTo(baseline)
+        .contains("hookline_auditor: additional_result_filter CONST");
+  }
+
+  /** Returns each grant, and each setting with its user. */
+  private static Set<String> settingsAndGrants(List<Migration> files) {
+    Pattern user =
+        Pattern.compile("(?:CREATE USER IF NOT EXISTS|ALTER USER) (\\w+) .*?SETTINGS (.+)");
+    Set<String> found = new TreeSet<>();
+    for (Migration file : files) {
+      for (String statement : file.statements()) {
+        String line = statement.replaceAll("--.*", "").replaceAll("\\s+", " ").strip();
+        Matcher settings = user.matcher(line);
+        if (settings.matches()) {
+          Stream.of(settings.group(2).split(", "))
+              .forEach(setting -> found.add(settings.group(1) + ": " + setting));
+        } else {
+          found.add(line);
+        }
+      }
+    }
+    return found;
   }
 
   private static String statements(List<Migration> files) {
-    return String.join(
-        "\n",
-        files.stream()
-            .flatMap(file -> file.statements().stream())
-            .flatMap(sql -> Privileges.narrow(sql).stream())
-            .toList());
+    return String.join("\n", files.stream().flatMap(file -> file.statements().stream()).toList());
   }
 
   private static List<String> systemGrants(String text) {

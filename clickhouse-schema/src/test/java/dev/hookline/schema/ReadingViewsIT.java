@@ -3,28 +3,41 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.testsupport.docs.Releases;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class ReadingViewsIT {
+class ReadingViewsIT extends SchemaContract {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static TestDatabase database;
+
+  @Override
+  protected Schema schema() {
+    return Schema.pipeline();
+  }
+
+  @Override
+  protected TestDatabase database() {
+    return database;
+  }
+
+  @Override
+  protected List<String> deduplicatedTables() {
+    return List.of(
+        "employee_metrics_hourly", "events_by_hour", "normalized_events", "rejected_events");
+  }
+
+  @Override
+  protected boolean isOwnReleasedView(String name) {
+    return schema().views().stream().anyMatch(view -> view.name().equals(name));
+  }
 
   @BeforeAll
   static void migrate() {
@@ -164,127 +177,59 @@ class ReadingViewsIT {
         .containsExactly("malformed_body", "window_expired");
   }
 
-  /**
-   * A repeated insert of objects or audits writes equal rows: no deduplication window is needed.
-   */
   @Test
-  void tablesDeduplicateBlocksWhereNeededAndRejectInsertsOnAFullDisk() {
-    assertThat(
-            database.rows(
-                "SELECT name FROM system.tables WHERE database = 'DB'"
-                    + " AND engine_full LIKE '%non_replicated_deduplication_window = 10000%'"
-                    + " ORDER BY name"))
-        .containsExactly(
-            "catalogs",
-            "employee_metrics_hourly",
-            "events_by_hour",
-            "normalized_events",
-            "rejected_events");
-    assertThat(
-            database.rows(
-                "SELECT DISTINCT extract(engine_full, 'deduplication_window = (\\d+)'),"
-                    + " extract(engine_full, 'bytes_to_perform_insert = (\\d+)')"
-                    + " FROM system.tables WHERE database = 'DB'"
-                    + " AND engine = 'ReplacingMergeTree' AND name <> 'schema_migrations'"
-                    + " ORDER BY 1"))
-        .containsExactly("0 268435456", "10000 268435456");
-  }
-
-  /** ClickHouse keeps no columns for a view with parameters. */
-  @Test
-  void everyColumnHasAComment() {
-    assertThat(
-            database.rows(
-                "SELECT table, name FROM system.columns WHERE database = 'DB' AND comment = ''"
-                    + " AND NOT match(table, '^fill_|^internal_(events|employee)')"))
-        .isEmpty();
-  }
-
-  @Test
-  void eachNullableColumnOfAStableViewSaysWhatNullMeans() {
-    assertThat(
-            database.rows(
-                "SELECT table, name FROM system.columns WHERE database = 'DB' AND match(table, '^v_')"
-                    + " AND type LIKE '%Nullable%' AND comment NOT ILIKE '%null%'"))
-        .isEmpty();
-  }
-
-  @Test
-  void theCommentOfAStableViewWithParametersHasACallThatWorks() {
-    List<String> calls =
-        database.rows(
-            "SELECT extract(comment, 'SELECT [*] FROM (.+[)])') FROM system.tables"
-                + " WHERE database = 'DB' AND match(name, '^v_') AND match(create_table_query, '[{][a-z_]+:')");
-
-    assertThat(calls)
-        .hasSizeGreaterThanOrEqualTo(2)
-        .allSatisfy(call -> assertThat(database.rows("SELECT count() FROM DB." + call)).hasSize(1));
-    assertThat(database.rows("SELECT * FROM DB.v_dora(org = 'acme')")).hasSizeBetween(13, 14);
-  }
-
-  @Test
-  void everyReleasedColumnKeepsItsNameAndType() throws IOException {
-    Map<String, List<String>> columns = new HashMap<>();
-    List<String> broken = new ArrayList<>();
-    for (Path release : Releases.ofCheckout().directories()) {
-      for (String line : Files.readAllLines(release.resolve("views.tsv"))) {
-        String[] fields = line.split("\t", 2);
-        if (!columns.computeIfAbsent(fields[0], ReadingViewsIT::describe).contains(fields[1])) {
-          broken.add(release.getFileName() + " has " + line);
-        }
-      }
+  void aPullRequestHasItsNewestStateAndTheNewestNameOfItsRepository() {
+    database.run(
+        """
+        INSERT INTO DB.repositories (org, source, repo_id, name, version)
+        VALUES ('acme', 'github', 7, 'acme/store', 1), ('acme', 'github', 7, 'acme/shop', 2), ('beta', 'github', 7, 'beta/api', 3)""");
+    for (String row : List.of("'merged', 2", "'open', 1")) {
+      database.run(
+          "INSERT INTO DB.pull_requests (org, source, repo_id, number, state, version) VALUES ('acme', 'github', 7, 12, %s)"
+              .formatted(row));
     }
-    assertThat(broken)
-        .as("users query these columns: keep them, and add new ones (docs/reference/stability.md)")
-        .isEmpty();
+    assertThat(asAnalyst("SELECT repo_name, number, state FROM v_pull_request_objects"))
+        .containsExactly("acme/shop\t12\tmerged");
   }
 
-  private static List<String> describe(String view) {
-    return database.records("DESCRIBE (SELECT * FROM DB." + view + ")").stream()
-        .map(row -> row.getString("name") + "\t" + row.getString("type"))
-        .toList();
-  }
-
-  /** The server does not check them when they are created. */
   @Test
-  void everyParameterizedViewReturnsRows() {
-    Map<String, String> arguments =
-        Map.ofEntries(
-            Map.entry("org", "'acme'"),
-            Map.entry("repo_id", "0"),
-            Map.entry("team", "'core'"),
-            Map.entry("service", "''"),
-            Map.entry("each", "'team'"),
-            Map.entry("role", "'reviewer'"),
-            Map.entry("before", "'2026-02-22 18:30:00'"),
-            Map.entry("period", "'week'"),
-            Map.entry("tz", "'Asia/Kolkata'"),
-            Map.entry("from", "'2026-03-01 18:30:00'"),
-            Map.entry("to", "'2026-03-08 18:30:00'"),
-            Map.entry("at", "now()"),
-            Map.entry("time", "'run'"));
-    List<String> views =
-        database.rows(
-            "SELECT name, arrayStringConcat(arrayDistinct(extractAll("
-                + "create_table_query, '[{]([a-z_]+):')), ' ') AS parameters"
-                + " FROM system.tables WHERE database = 'DB' AND parameters <> ''");
-    assertThat(views).hasSizeGreaterThanOrEqualTo(2);
-    for (String view : views) {
-      List<String> words = List.of(view.split(" "));
-      String call =
-          words.stream()
-              .skip(1)
-              .map(name -> "`" + name + "` = " + arguments.get(name))
-              .collect(Collectors.joining(", ", "DB." + words.get(0) + "(", ")"));
-      // Only those that select facts have no row for an empty period.
-      assertThat(database.rows("SELECT * FROM " + call).isEmpty())
-          .as(call)
-          .isEqualTo(
-              words
-                  .get(0)
-                  .matches(
-                      "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs|silent_clones"
-                          + "|explained_checks|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
+  void anIssueHasItsNewestStateUnlessItIsDeleted() {
+    database.run(
+        "INSERT INTO DB.repositories (org, source, repo_id, name) VALUES ('acme', 'jira', 9, 'SHOP')");
+    for (String row :
+        List.of(
+            "1, 'Done', false, 2",
+            "1, 'To Do', false, 1",
+            "2, 'To Do', true, 2",
+            "2, 'To Do', false, 1")) {
+      database.run(
+          "INSERT INTO DB.issues (org, source, repo_id, id, status, deleted, version) VALUES ('acme', 'jira', 9, %s)"
+              .formatted(row));
     }
+    assertThat(asAnalyst("SELECT project, id, status FROM v_issue_objects"))
+        .containsExactly("SHOP\t1\tDone");
+  }
+
+  @Test
+  void theStableViewsExist() {
+    assertThat(Schema.pipeline().views())
+        .map(View::name)
+        .contains(
+            "v_audits",
+            "v_completeness",
+            "v_employee_metrics_hourly",
+            "v_events",
+            "v_events_by_hour",
+            "v_events_with_payloads",
+            "v_issue_objects",
+            "v_missed_deliveries",
+            "v_pull_request_objects",
+            "v_rejected_events",
+            "v_rejected_events_with_payloads");
+  }
+
+  private static List<String> asAnalyst(String sql) {
+    MigratedDatabase shared = new MigratedDatabase(STACK.clickHouse(), MigratedDatabase.NAME);
+    return shared.analyst().text(sql, "TSV").lines().toList();
   }
 }

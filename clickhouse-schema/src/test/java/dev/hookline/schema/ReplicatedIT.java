@@ -115,22 +115,27 @@ class ReplicatedIT {
     assertThat(run("SELECT engine_full " + tables)).doesNotContain("non_replicated");
     assertThat(run("SELECT engine_full " + tables + " AND name = 'normalized_events'"))
         .contains("'{replica}', version)", " replicated_deduplication_window = 10000,");
-    assertThat(run("SELECT engine_full " + tables + " AND name = 'fact_changes'"))
-        .contains("'{replica}', version, is_deleted)", " replicated_deduplication_window = 0,");
+    assertThat(run("SELECT engine_full " + tables + " AND name = 'pull_requests'"))
+        .contains(" replicated_deduplication_window = 0,");
+    assertThat(
+            ClusterDdl.rewrite(
+                "CREATE TABLE IF NOT EXISTS d.t (n UInt8) ENGINE = ReplacingMergeTree(version, is_deleted)",
+                "one"))
+        .endsWith("'{replica}', version, is_deleted)");
   }
 
   /** ClickHouse validates an ALTER before it finds that it cannot write to the table. */
   @Test
-  void theNewSortingKeyOfTheProgressIsValidForAReplicatedTable() {
+  void theNewSortingKeyOfTheAccountsIsValidForAReplicatedTable() {
     String alter =
         statements().stream()
-            .filter(sql -> sql.startsWith("ALTER TABLE replicated.fact_progress"))
+            .filter(sql -> sql.startsWith("ALTER TABLE replicated.accounts"))
             .findFirst()
             .orElseThrow()
             .replace("ON CLUSTER 'one'", "");
 
     assertThatThrownBy(() -> run(alter)).hasMessageContaining("TABLE_IS_READ_ONLY");
-    assertThatThrownBy(() -> run(alter.replace("ORDER BY org", "ORDER BY current_at")))
+    assertThatThrownBy(() -> run(alter.replace("account_id, key_login)", "account_id, login)")))
         .hasMessageContaining("BAD_ARGUMENTS");
   }
 
@@ -231,7 +236,7 @@ class ReplicatedIT {
     for (String user : List.of("job", "writer", "auditor", "analyst")) {
       template = template.text(user + "_password_sha256", "0".repeat(64));
     }
-    return Migration.all().stream()
+    return Schema.pipeline().migrations().stream()
         .flatMap(migration -> migration.statements().stream())
         .map(template::fill)
         .map(sql -> ClusterDdl.rewrite(sql, "one"))

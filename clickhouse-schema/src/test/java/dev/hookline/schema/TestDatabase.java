@@ -20,7 +20,7 @@ public final class TestDatabase implements AutoCloseable {
   private final Client client;
 
   /** Picks a unique name. Does not create the database. */
-  TestDatabase(ClickHouseServer server) {
+  public TestDatabase(ClickHouseServer server) {
     this(server, "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet());
   }
 
@@ -60,7 +60,8 @@ public final class TestDatabase implements AutoCloseable {
     return database;
   }
 
-  MigrationSettings settings() {
+  /** Returns the settings with which a test migrates it. */
+  public MigrationSettings settings() {
     return settings;
   }
 
@@ -69,7 +70,11 @@ public final class TestDatabase implements AutoCloseable {
   }
 
   MigrationReport migrate(List<Migration> files, List<View> views) {
-    return new Migrator(settings, files, views).migrate();
+    return migrator(settings, files, views).migrate();
+  }
+
+  static Migrator migrator(MigrationSettings settings, List<Migration> files, List<View> views) {
+    return new Migrator(settings, List.of(new Schema(Schema.PIPELINE, files, views)));
   }
 
   /** Runs a statement; {@code DB} in it stands for the database. */

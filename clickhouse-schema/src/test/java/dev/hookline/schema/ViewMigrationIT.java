@@ -1,28 +1,19 @@
 package dev.hookline.schema;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,9 +27,9 @@ class ViewMigrationIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final List<Migration> TABLES =
       List.of(
-          Migration.all().get(0),
+          Schema.pipeline().migrations().get(0),
           Migration.of(
-              "V002__tables.sql",
+              "V102__tables.sql",
               """
               CREATE TABLE IF NOT EXISTS ${database}.t (x Int64) ENGINE = MergeTree ORDER BY x;
               CREATE TABLE IF NOT EXISTS ${database}.copy (x Int64) ENGINE = MergeTree ORDER BY x;
@@ -80,7 +71,7 @@ class ViewMigrationIT {
     new Migrator(database.settings()).migrate();
     List<String> before = views();
     List<View> edited =
-        View.all().stream()
+        Schema.pipeline().views().stream()
             .map(
                 view ->
                     new View(
@@ -91,7 +82,8 @@ class ViewMigrationIT {
                         view.example()))
             .toList();
 
-    assertThat(database.migrate(Migration.all(), edited).appliedViews()).hasSameSizeAs(edited);
+    assertThat(database.migrate(Schema.pipeline().migrations(), edited).appliedViews())
+        .hasSameSizeAs(edited);
     assertThat(views()).isEqualTo(before);
     MigrationSettings server = database.settings();
     ClickHouseClient analyst =
@@ -100,8 +92,7 @@ class ViewMigrationIT {
             MigrationSettings.ANALYST,
             STACK.clickHouse().analystPassword(),
             server.database());
-    assertThat(analyst.text("SELECT count() FROM v_events, v_team_memberships", "CSV"))
-        .isEqualTo("0\n");
+    assertThat(analyst.text("SELECT count() FROM v_events, v_audits", "CSV")).isEqualTo("0\n");
     assertThat(
             database.rows(
                 "SELECT as_select FROM system.tables"
@@ -165,15 +156,6 @@ class ViewMigrationIT {
   }
 
   @Test
-  void aTemporaryViewOfAnEarlierReleaseIsDropped() {
-    install(ALL);
-    database.run(definition("v_all").replaceFirst("v_all", "v_all__tmp_0a1b2c3d"));
-
-    assertThat(database.migrate(TABLES, List.of(ALL)).droppedViews()).isEmpty();
-    assertThat(views()).containsExactly("v_all");
-  }
-
-  @Test
   void aRunMayDieAfterAnyStatement() throws IOException {
     install(ALL, TOTAL, REPORT, fill("copy", "x"));
     boolean died = true;
@@ -200,44 +182,12 @@ class ViewMigrationIT {
   /** Migrates through a proxy that passes only so many statements. */
   private boolean diesAfter(int statements, List<View> views) throws IOException {
     AtomicInteger left = new AtomicInteger(statements);
-    HttpServer proxy =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    proxy.createContext(
-        "/",
-        exchange -> {
-          try (exchange) {
-            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            if (left.getAndDecrement() > 0) {
-              byte[] result = client().text(statement(body), "JSONEachRow").getBytes(UTF_8);
-              exchange.sendResponseHeaders(200, 0);
-              exchange.getResponseBody().write(result);
-            }
-          }
-        });
-    proxy.start();
-    try {
-      URI url = URI.create("http://127.0.0.1:" + proxy.getAddress().getPort());
-      MigrationSettings settings =
-          MigrationSettings.of(url, "u", "p", "p").withDatabase(database.settings().database());
-      new Migrator(settings, TABLES, views).migrate();
-      return false;
-    } catch (MigrationException e) {
-      assertThat(left).as(e.getMessage()).hasNegativeValue();
-      return true;
-    } finally {
-      proxy.stop(0);
-    }
-  }
-
-  /** The body is a form, or else a statement without values. */
-  private static Sql statement(String body) {
-    Map<String, String> fields = new HashMap<>(Map.of("query", body));
-    Pattern.compile("(?s)name=\"(?:param_)?(\\w+)\".*?\r\n\r\n(.*?)\r\n--")
-        .matcher(body)
-        .results()
-        .forEach(field -> fields.put(field.group(1), field.group(2)));
-    String text = fields.remove("query");
-    return new Sql(text, fields);
+    List<Schema> schemas = List.of(new Schema(Schema.PIPELINE, TABLES, views));
+    return StatementProxy.isKilled(
+        client(),
+        database.settings().database(),
+        schemas,
+        statement -> left.decrementAndGet() == 0);
   }
 
   @Test
@@ -312,7 +262,7 @@ class ViewMigrationIT {
   }
 
   private static List<Migration> tablesAnd(String sql) {
-    return List.of(TABLES.get(0), TABLES.get(1), Migration.of("V003__column.sql", sql));
+    return List.of(TABLES.get(0), TABLES.get(1), Migration.of("V103__column.sql", sql));
   }
 
   private static View plain(String name, String select) {

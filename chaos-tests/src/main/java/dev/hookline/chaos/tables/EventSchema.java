@@ -3,17 +3,15 @@ package dev.hookline.chaos.tables;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.schema.Schema;
 import dev.hookline.schema.View;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
-/** The schema without the object and fact tables, which are slow to create. */
+/** The schema without the object tables, which are slow to create. */
 public final class EventSchema {
-
-  private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 
   private EventSchema() {}
 
@@ -21,19 +19,18 @@ public final class EventSchema {
    * Creates the tables of events and hourly activity, and the views that read only these tables.
    */
   public static void migrate(MigrationSettings settings) {
+    Schema pipeline = Schema.pipeline();
     List<Migration> migrations =
-        Migration.all().stream().takeWhile(file -> !file.name().equals("objects")).toList();
-    Set<String> available = new HashSet<>();
-    for (Migration migration : migrations) {
-      TABLE.matcher(migration.sql()).results().forEach(table -> available.add(table.group(1)));
-    }
+        pipeline.migrations().stream().takeWhile(file -> !file.name().equals("objects")).toList();
+    Set<String> available =
+        new HashSet<>(new Schema(pipeline.name(), migrations, List.of()).tables());
     List<View> views = new ArrayList<>();
-    for (View view : View.all()) {
+    for (View view : View.inDependencyOrder(pipeline.views())) {
       if (available.containsAll(view.references())) {
         views.add(view);
         available.add(view.name());
       }
     }
-    new Migrator(settings, migrations, views).migrate();
+    new Migrator(settings, List.of(new Schema(pipeline.name(), migrations, views))).migrate();
   }
 }

@@ -14,6 +14,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.Migration;
+import dev.hookline.schema.Schema;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.testsupport.docs.Releases;
@@ -169,7 +170,7 @@ class UpgradeIT {
 
   /** Returns a copy of the schema's jar or class directory, with one more migration. */
   private Path nextRelease() throws IOException, URISyntaxException {
-    List<Migration> migrations = Migration.all();
+    List<Migration> migrations = Schema.pipeline().migrations();
     int version = migrations.get(migrations.size() - 1).version() + 1;
     String file = "migrations/" + new Migration(version, "next", NEXT_MIGRATION).fileName();
     Path original =

@@ -55,7 +55,7 @@ public final class MigrateCommand extends JsonCommand {
       problems.addAll(new Migrator(installation.migration()).check());
       problems.addAll(TopicSetup.check(installation.kafka(), installation.sync()));
       if (problems.isEmpty()) {
-        done.addAll(Migrations.apply(installation));
+        done.addAll(Migrations.apply(installation).changes());
         installation.applyOwnTables(done::add);
       }
     }

@@ -77,9 +77,10 @@ public final class RecoverCommand extends JsonCommand {
     }
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
-    Migrations.apply(installation).forEach(terminal::log);
+    Migrations.apply(installation).changes().forEach(terminal::log);
     Optional<Backup> backup =
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
+    backup.ifPresent(found -> installation.backups().requireRestorable(found));
     confirm(terminal, backup);
     // The recovery fills the typed tables that exist. A restore would create one on one replica
     // only.

@@ -20,21 +20,28 @@ import java.util.stream.Stream;
 /** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
 public final class Migrations {
 
+  /**
+   * The outcome of {@link #apply}.
+   *
+   * @param changes what was done, one line each; empty if nothing changed
+   * @param createdDatabase whether ClickHouse had none of Hookline's tables
+   */
+  public record Result(List<String> changes, boolean createdDatabase) {}
+
   private Migrations() {}
 
   /**
    * Applies what is missing: the schema first, so that no record waits for a table. If the database
    * is new although the job has read records, it is marked as {@linkplain RecoveryState lost}.
    *
-   * @return what was done, one line each; empty if nothing changed
    * @throws HooklineException with the server and its error
    */
-  public static List<String> apply(Installation installation) {
+  public static Result apply(Installation installation) {
     List<String> done = new ArrayList<>();
     boolean createdDatabase;
     try {
       MigrationReport report = new Migrator(installation.migration()).migrate();
-      createdDatabase = report.applied().stream().anyMatch(file -> file.startsWith("V001_"));
+      createdDatabase = report.isNewDatabase();
       Stream.concat(report.applied().stream(), report.appliedViews().stream())
           .forEach(file -> done.add("applied " + file + " to " + report.database()));
       for (String view : report.droppedViews()) {
@@ -53,7 +60,7 @@ public final class Migrations {
     }
     requireSamePrefix(installation);
     done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
-    return done;
+    return new Result(done, createdDatabase);
   }
 
   /** Returns the advice to recover, if the new database replaces one that had events. */

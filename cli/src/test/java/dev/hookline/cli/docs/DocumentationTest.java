@@ -123,8 +123,6 @@ class DocumentationTest {
         tree.filter(Files::isRegularFile).forEach(files::add);
       }
     }
-    // The migrations of 0.1.0 cannot change, so they name the pages of that release.
-    files.removeIf(file -> file.getFileName().toString().matches("V0(06|09|13)__.*\\.sql"));
     return files;
   }
 

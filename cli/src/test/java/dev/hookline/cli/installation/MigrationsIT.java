@@ -66,7 +66,7 @@ class MigrationsIT {
                       "INSERT INTO normalized_events (topic_id, received_at) SELECT {id:String}, now()")
                   .bind("id", topicId));
 
-      assertThat(Migrations.apply(previous)).isEmpty();
+      assertThat(Migrations.apply(previous).changes()).isEmpty();
       assertThatThrownBy(() -> Migrations.apply(next))
           .hasMessageContainingAll("new.webhook-events", "came from old.webhook-events");
 
@@ -74,7 +74,7 @@ class MigrationsIT {
       await()
           .atMost(TIMEOUT)
           .until(() -> !admin.listTopics().names().get().contains("old.webhook-events"));
-      assertThat(Migrations.apply(next))
+      assertThat(Migrations.apply(next).changes())
           .hasSize(2)
           .allMatch(line -> line.startsWith("created topic new."));
     }
@@ -102,7 +102,8 @@ class MigrationsIT {
 
     server.execute(Sql.of("DROP DATABASE hookline SYNC"));
 
-    assertThat(Migrations.apply(installation)).anyMatch(line -> line.contains("recover --backup"));
+    assertThat(Migrations.apply(installation).changes())
+        .anyMatch(line -> line.contains("recover --backup"));
     Migrations.apply(installation); // as at the next start
     installation
         .requireWriter()

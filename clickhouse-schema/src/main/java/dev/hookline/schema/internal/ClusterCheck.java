@@ -3,6 +3,7 @@ package dev.hookline.schema.internal;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Schema;
 import java.util.List;
 
 /** Compares the setting {@code clickhouse.cluster} with the server and the database. */
@@ -32,7 +33,7 @@ public final class ClusterCheck {
    *     cluster is not one shard
    */
   public void beforeMigration() {
-    new MigrationLog(client).engine().ifPresent(this::validateEngine);
+    MigrationLog.engine(client, Schema.LOG).ifPresent(this::validateEngine);
     if (!cluster.isEmpty()) {
       long shards = topology().shards();
       if (shards != 1) {

@@ -1,6 +1,7 @@
 package dev.hookline.schema.internal;
 
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.Schema;
 import dev.hookline.schema.View;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,16 +14,14 @@ import java.util.regex.Pattern;
 /**
  * The tables and views of a database at one moment.
  *
- * <p>The comment of each managed view names its file and a checksum. There is no separate log that
- * could disagree with the views.
+ * <p>The comment of each managed view names its file, a checksum and its schema. There is no
+ * separate log that could disagree with the views.
  */
 final class InstalledViews {
 
-  /** Marks the temporary copy of a view. A failed run of 0.2.0 or earlier may have left one. */
-  static final String TEMPORARY = "__tmp_";
-
   private static final Pattern COMMENT =
-      Pattern.compile("Managed by hookline migrate: views/(\\w+)\\.sql, checksum \\w+.*");
+      Pattern.compile(
+          "Managed by hookline migrate: views/(\\w+)\\.sql, checksum \\w+(?:, schema (\\w+))?.*");
 
   /**
    * A table or a view.
@@ -61,9 +60,10 @@ final class InstalledViews {
     return columns;
   }
 
-  static String comment(View view, String checksum) {
+  static String comment(View view, String checksum, String schema) {
     String usage = view.example().isEmpty() ? "" : ". Call it as " + view.example();
-    return "Managed by hookline migrate: " + view.path() + ", checksum " + checksum + usage;
+    return "Managed by hookline migrate: %s, checksum %s, schema %s%s"
+        .formatted(view.path(), checksum, schema, usage);
   }
 
   boolean exists(String name) {
@@ -80,11 +80,18 @@ final class InstalledViews {
    */
   boolean isManaged(String name) {
     Matcher comment = COMMENT.matcher(get(name).comment());
-    return comment.matches()
-        && (name.equals(comment.group(1)) || name.startsWith(comment.group(1) + TEMPORARY));
+    return comment.matches() && name.equals(comment.group(1));
   }
 
-  List<String> managedViews() {
-    return entries.keySet().stream().filter(this::isManaged).toList();
+  /** Returns the views that migrate created for a schema. Those of 0.4.0 name no schema. */
+  List<String> viewsOf(Schema schema) {
+    List<String> names = new ArrayList<>();
+    for (Entry entry : entries.values()) {
+      Matcher comment = COMMENT.matcher(entry.comment());
+      if (isManaged(entry.name()) && comment.matches() && schema.name().equals(comment.group(2))) {
+        names.add(entry.name());
+      }
+    }
+    return names;
   }
 }

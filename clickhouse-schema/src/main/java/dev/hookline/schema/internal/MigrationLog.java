@@ -2,24 +2,49 @@ package dev.hookline.schema.internal;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.Migration;
+import dev.hookline.schema.MigrationException;
+import dev.hookline.schema.Schema;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** Reads and writes {@code schema_migrations}, the table of applied files and their checksums. */
-public record MigrationLog(MigrationClient client) {
+/** The table in which a schema records its applied files and their checksums. */
+public final class MigrationLog {
 
   /** An applied migration, with the name and checksum that it had when it was applied. */
-  public record Entry(int version, String name, String checksum) {}
+  private record Entry(int version, String name, String checksum) {}
 
-  /** Returns the applied migrations. The list is empty if the table does not exist yet. */
-  public List<Entry> read() {
-    if (engine().isEmpty()) {
-      return List.of();
+  private final MigrationClient client;
+  private final Schema schema;
+  private final String database;
+
+  /** Creates a log that has not contacted the server yet. */
+  public MigrationLog(MigrationClient client, Schema schema, String database) {
+    this.client = client;
+    this.schema = schema;
+    this.database = database;
+  }
+
+  /**
+   * Returns the versions that the log has; empty if the table does not exist yet.
+   *
+   * @throws MigrationException if the database is too old or too new, or does not match the files
+   */
+  public List<Integer> validVersions() {
+    List<Entry> entries = read();
+    List<Integer> versions = entries.stream().map(Entry::version).toList();
+    if (!schema.name().equals(Schema.PIPELINE)) {
+      validate(entries);
+    } else if (Schema.isTooOld(versions)) {
+      throw new MigrationException(
+          ("the database %s is older than 0.4.0. Nothing was changed. Upgrade to %s first: see"
+                  + " docs/operate/upgrade.md")
+              .formatted(database, Schema.OLDEST_RELEASE));
+    } else {
+      validate(entries.stream().filter(entry -> entry.version() >= Schema.BASELINE).toList());
     }
-    Sql entries =
-        Sql.of(
-            "SELECT version, name, checksum FROM {database:Identifier}.schema_migrations FINAL ORDER BY version");
-    return client.query(entries, Entry.class, "reading schema_migrations");
+    return versions;
   }
 
   /** Records a migration after its last statement. */
@@ -27,19 +52,67 @@ public record MigrationLog(MigrationClient client) {
     Sql insert =
         Sql.of(
                 """
-                INSERT INTO {database:Identifier}.schema_migrations SETTINGS async_insert = 0
+                INSERT INTO {database:Identifier}.${log} SETTINGS async_insert = 0
                 VALUES ({version:UInt32}, {name:String}, {checksum:String}, now64(3))""")
+            .with("log", schema.log())
             .bind("version", migration.version())
             .bind("name", migration.name())
             .bind("checksum", migration.checksum());
     client.query(insert, Object.class, "recording " + migration.fileName());
   }
 
-  /** Returns the table's engine; empty if the table does not exist yet. */
-  Optional<String> engine() {
+  /** Returns the engine of a log; empty if the table does not exist yet. */
+  static Optional<String> engine(MigrationClient client, String log) {
     Sql engine =
         Sql.of(
-            "SELECT engine FROM system.tables WHERE database = {database:String} AND name = 'schema_migrations'");
-    return client.query(engine, String.class, "looking for schema_migrations").stream().findFirst();
+            "SELECT engine FROM system.tables WHERE database = {database:String} AND name = {log:String}");
+    return client.query(engine.bind("log", log), String.class, "looking for " + log).stream()
+        .findFirst();
+  }
+
+  private List<Entry> read() {
+    if (engine(client, schema.log()).isEmpty()) {
+      return List.of();
+    }
+    Sql entries =
+        Sql.of(
+            "SELECT version, name, checksum FROM {database:Identifier}.${log} FINAL ORDER BY version");
+    return client.query(entries.with("log", schema.log()), Entry.class, "reading " + schema.log());
+  }
+
+  private void validate(List<Entry> recorded) {
+    Map<Integer, Migration> files = new TreeMap<>();
+    schema.migrations().forEach(migration -> files.put(migration.version(), migration));
+    int newest = 0;
+    for (Entry entry : recorded) {
+      newest = Math.max(newest, entry.version());
+      Migration file = files.get(entry.version());
+      if (file == null) {
+        throw new MigrationException(
+            String.format(
+                "the database %s was migrated by a newer release: it has migration %d (%s), which"
+                    + " this release lacks. Nothing was changed. Start the newer release, or see"
+                    + " 'Go back' in docs/operate/upgrade.md",
+                database, entry.version(), entry.name()));
+      }
+      if (!entry.checksum().equals(file.checksum())) {
+        throw new MigrationException(
+            String.format(
+                "%s was changed after it had been applied to %s as %s: the checksum was %s and is now"
+                    + " %s. Restore the file, and put the change into a new migration",
+                file.fileName(), database, entry.name(), entry.checksum(), file.checksum()));
+      }
+    }
+    recorded.forEach(entry -> files.remove(entry.version()));
+    for (Migration missing : files.values()) {
+      // a migration that needs users may have been skipped by an earlier run
+      if (missing.version() < newest && !missing.needsUsers()) {
+        throw new MigrationException(
+            String.format(
+                "%s was never applied to %s, which is already at version %d. Give the file a higher"
+                    + " number than that",
+                missing.fileName(), database, newest));
+      }
+    }
   }
 }

@@ -30,22 +30,6 @@ public final class Privileges {
   private Privileges() {}
 
   /**
-   * Returns the statements to run in place of a migration's statement. V002 has two grants that few
-   * administrators may give, and a released file cannot change.
-   */
-  public static List<String> narrow(String statement) {
-    if (statement.endsWith("GRANT SELECT ON system.* TO hookline_writer")) {
-      return SYSTEM_TABLES.stream()
-          .map("GRANT SELECT ON system.%s TO hookline_writer"::formatted)
-          .toList();
-    }
-    if (statement.endsWith("GRANT FILE, S3 ON *.* TO hookline_writer")) {
-      return List.of(); // V038, which is optional, grants both
-    }
-    return List.of(statement);
-  }
-
-  /**
    * Returns a GRANT statement for each privilege that the first migration needs, and the user
    * lacks.
    */

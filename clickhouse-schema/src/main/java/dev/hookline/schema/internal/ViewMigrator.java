@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.MigrationException;
+import dev.hookline.schema.Schema;
 import dev.hookline.schema.View;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,17 +30,17 @@ public final class ViewMigrator {
 
   private final MigrationClient client;
   private final SqlTemplate template;
-  private final List<View> views;
+  private final List<Schema> schemas;
 
   /**
    * Creates a migrator for one database.
    *
    * @param template has a value for {@code ${database}}
    */
-  public ViewMigrator(MigrationClient client, SqlTemplate template, List<View> views) {
+  public ViewMigrator(MigrationClient client, SqlTemplate template, List<Schema> schemas) {
     this.client = client;
     this.template = template;
-    this.views = View.inDependencyOrder(views);
+    this.schemas = schemas;
   }
 
   /**
@@ -51,6 +52,9 @@ public final class ViewMigrator {
    */
   public List<String> apply() {
     InstalledViews installed = new InstalledViews(client);
+    Map<View, String> owners = new HashMap<>();
+    schemas.forEach(schema -> schema.views().forEach(view -> owners.put(view, schema.name())));
+    List<View> views = View.inDependencyOrder(owners.keySet());
     views.forEach(view -> validate(view, installed));
     Map<String, List<View.Column>> columns = InstalledViews.columns(client);
     // The checksum of a view covers what it reads: the columns of a table, or the checksum of a
@@ -62,7 +66,7 @@ public final class ViewMigrator {
       List<Object> inputs = view.references().stream().map(definitions::get).toList();
       String checksum = ContentHash.of((view.create() + inputs).getBytes(UTF_8));
       definitions.put(view.name(), checksum);
-      String comment = InstalledViews.comment(view, checksum);
+      String comment = InstalledViews.comment(view, checksum, owners.get(file));
       if (!installed.get(view.name()).comment().equals(comment)) {
         install(view, template.text("comment", comment), installed.exists(view.name()));
         applied.add(view.path());
@@ -73,18 +77,23 @@ public final class ViewMigrator {
   }
 
   /**
-   * Drops the managed views that have no file. Call it after {@link #apply}.
+   * Drops the managed views that have no file. Call it after {@link #apply}. The views of a schema
+   * that this build lacks stay.
    *
-   * @return the names of the dropped views, except temporary views
+   * @return the names of the dropped views
    */
   public List<String> dropObsolete() {
-    List<String> obsolete = new ArrayList<>(new InstalledViews(client).managedViews());
-    views.forEach(view -> obsolete.remove(view.name()));
+    InstalledViews installed = new InstalledViews(client);
+    List<String> obsolete = new ArrayList<>();
+    for (Schema schema : schemas) {
+      obsolete.addAll(installed.viewsOf(schema));
+      schema.views().forEach(view -> obsolete.remove(view.name()));
+    }
     if (!obsolete.isEmpty()) {
       awaitReaders();
       obsolete.forEach(this::drop);
     }
-    return obsolete.stream().filter(name -> !name.contains(InstalledViews.TEMPORARY)).toList();
+    return obsolete;
   }
 
   private static void validate(View view, InstalledViews installed) {

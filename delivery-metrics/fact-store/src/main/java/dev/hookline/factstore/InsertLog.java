@@ -4,6 +4,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.WorkflowRun;
+import dev.hookline.schema.objects.ErasureLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,9 +40,10 @@ record InsertLog(ClickHouseClient clickHouse) {
               FROM system.parts
               WHERE database = currentDatabase() AND table IN {tables:Array(String)} AND active AND rows > 0
               UNION ALL
-              SELECT table, (0, 0), mutation_id, is_done, extract(command, 'erasure changed rows from block ([0-9]+)')
+              SELECT table, (0, 0), mutation_id, is_done, %s
               FROM system.mutations WHERE database = currentDatabase() AND table IN {tables:Array(String)})
-          GROUP BY table)""";
+          GROUP BY table)"""
+          .formatted(ErasureLabel.FIRST_BLOCK);
 
   private static final String NEW_OBJECTS =
       """

@@ -29,9 +29,7 @@ class PublicApiTest {
 
     Set<String> released = new TreeSet<>();
     for (Path release : Releases.ofCheckout().directories()) {
-      if (Files.exists(release.resolve(FILE))) {
-        released.addAll(Files.readAllLines(release.resolve(FILE)));
-      }
+      released.addAll(Files.readAllLines(release.resolve(FILE)));
     }
     assertThat(released).isNotEmpty();
     assertThat(released.stream().filter(signature -> !current.contains(signature)))

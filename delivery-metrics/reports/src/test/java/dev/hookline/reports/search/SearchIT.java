@@ -11,7 +11,6 @@ import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.trace.LongestWait;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.Migration;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -124,10 +123,8 @@ class SearchIT {
         SELECT 'large', concat('e', toString(number)), concat('d', toString(number)), now() - number * 200 AS at, at
         FROM numbers(200000) SETTINGS materialize_skip_indexes_on_insert = 0""",
         "TSV");
-    // Every release has had this index.
-    writer.text("ALTER TABLE normalized_events MATERIALIZE INDEX by_event_id", "TSV");
-    for (String statement : Migration.all().get(30).statements()) {
-      writer.text(statement.replace("${database}", database.name()), "TSV");
+    for (String index : List.of("by_event_id", "by_delivery_id", "by_received_at")) {
+      writer.text("ALTER TABLE normalized_events MATERIALIZE INDEX " + index, "TSV");
     }
     String running =
         "SELECT 1 FROM system.mutations WHERE database = currentDatabase() AND NOT is_done";

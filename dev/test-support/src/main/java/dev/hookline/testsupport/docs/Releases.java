@@ -41,11 +41,15 @@ public record Releases(Path root) {
    * Finds released migrations that were changed or removed, and new ones that precede them.
    *
    * @param directory of the migrations, relative to the root
+   * @param exempt the versions of releases that had other files, which a baseline has replaced
    * @return one message for each, with the fix
    */
-  public List<String> validateMigrations(String directory) throws IOException {
+  public List<String> validateMigrations(String directory, String... exempt) throws IOException {
     List<String> errors = new ArrayList<>();
     for (Path release : directories()) {
+      if (List.of(exempt).contains(release.getFileName().toString())) {
+        continue;
+      }
       NavigableMap<String, String> released = checksums(release, directory);
       String last = released.lastKey();
       String fix = "put the change into a new migration, with a higher number than " + last;
@@ -74,17 +78,14 @@ public record Releases(Path root) {
     return errors;
   }
 
-  /**
-   * Reads the output of {@code sha256sum}, by file name. Only the directory's own name must match,
-   * because its module may have moved since the release.
-   */
+  /** Reads the output of {@code sha256sum}, by file name. */
   private static NavigableMap<String, String> checksums(Path release, String directory)
       throws IOException {
     NavigableMap<String, String> checksums = new TreeMap<>();
     for (String line : Files.readAllLines(release.resolve("migrations.sha256"))) {
       String[] fields = line.split("  ", 2);
       Path file = Path.of(fields[1]);
-      if (file.getParent().endsWith(Path.of(directory).getFileName())) {
+      if (file.getParent().equals(Path.of(directory))) {
         checksums.put(file.getFileName().toString(), fields[0]);
       }
     }

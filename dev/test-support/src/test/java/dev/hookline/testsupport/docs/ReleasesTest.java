@@ -20,7 +20,8 @@ class ReleasesTest {
   void release() throws IOException {
     write(
         "dev/releases/1.0.0/migrations.sha256",
-        "%1$s  sql/V001__a.sql\n%1$s  old/sql/V002__b.sql\n".formatted(SHA_256_OF_ABC));
+        "%1$s  sql/V001__a.sql\n%1$s  sql/V002__b.sql\n%1$s  other/sql/V003__c.sql\n"
+            .formatted(SHA_256_OF_ABC));
     write("sql/V001__a.sql", "abc");
     write("sql/V002__b.sql", "abc");
   }

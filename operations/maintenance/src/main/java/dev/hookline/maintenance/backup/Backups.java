@@ -241,7 +241,7 @@ public final class Backups {
           .findFirst();
     } catch (ClickHouseException e) {
       // The grant comes with an optional migration, and 'migrate' reports that it is missing.
-      if (String.valueOf(e.getMessage()).contains("(ACCESS_DENIED)")) {
+      if (e.code() == ClickHouseException.ACCESS_DENIED) {
         return Optional.empty();
       }
       throw e;
@@ -257,12 +257,17 @@ public final class Backups {
     }
   }
 
+  /** Fails if {@link #restore} would refuse a backup because of its release. Changes nothing. */
+  public void requireRestorable(Backup backup) {
+    new Restore(writer, location, backup).requireCompatibleSchema();
+  }
+
   /**
    * Adds the rows that the database lacks from a backup. It removes no row, and fires no
    * materialized view. If it is interrupted, call it again.
    *
-   * <p>Migrate the database first. Afterwards, compute the derived tables again: a backup does not
-   * copy all tables at the same instant.
+   * <p>Migrate the database first. Afterwards, compute the hourly tables and the objects again: a
+   * backup does not copy all tables at the same instant.
    *
    * @param progress receives each step, such as {@code restoring commits}
    */

@@ -4,18 +4,20 @@ import static dev.hookline.maintenance.table.MergeTreeTable.quote;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.Migration;
+import dev.hookline.schema.Schema;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +29,6 @@ import java.util.regex.Pattern;
 final class Restore {
 
   private static final String COMMAND = "restore";
-  private static final String MIGRATIONS = "schema_migrations";
   private static final Pattern VERSION_COLUMN = Pattern.compile("ReplacingMergeTree\\((\\w+)");
 
   /** Small blocks bound the memory, because a row may have a payload of 1 MiB. */
@@ -36,7 +37,11 @@ final class Restore {
       SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,
           async_insert = 0, insert_deduplicate = 0""";
 
-  private record Source(String database, String table, boolean hasRows) {}
+  private record Source(String database, String table, boolean hasRows) {
+    boolean isMigrationLog() {
+      return table.startsWith(Schema.LOG);
+    }
+  }
 
   private final ClickHouseClient writer;
   private final BackupLocation location;
@@ -56,25 +61,22 @@ final class Restore {
 
   RestoreResult run(Consumer<String> progress) {
     StagingTables.dropAllRuns(writer, COMMAND);
+    requireCompatibleSchema();
     Map<String, MergeTreeTable> live = MergeTreeTable.all(writer);
     long added = 0;
     List<String> skipped = new ArrayList<>();
     for (Source source : sources()) {
       progress.accept("restoring " + source.table());
       MergeTreeTable target = live.get(source.table());
-      if (target != null && !source.hasRows()) {
+      // A migration log is not merged, because the live log describes the live tables.
+      if (target != null && (!source.hasRows() || source.isMigrationLog())) {
         continue;
       } else if (target != null && !target.replacesDuplicates() && count(target.name()) > 0) {
         skipped.add(target.name());
         continue;
       }
       stage(source);
-      if (source.table().equals(MIGRATIONS)) {
-        // The migrations are not copied, because the live list describes the live tables.
-        if (target != null) {
-          requireNoNewerSchema();
-        }
-      } else if (target == null) {
+      if (target == null) {
         added += count(staged);
         // A merge writes each part again, and syncs it.
         execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
@@ -110,14 +112,16 @@ final class Restore {
     location.copy(restore + ", allow_different_table_def = 1");
   }
 
-  /** Lists the backup's tables. The migrations come first. The last table completes the restore. */
+  /**
+   * Lists the backup's tables. The migration logs come first. The last table completes the restore.
+   */
   private List<Source> sources() {
     String sql =
         """
         SELECT arrayJoin(extractAll(raw_blob, '<name>metadata/([^/<]+/[^/<]+)[.]sql</name>')) AS path,
             position(raw_blob, concat('<name>data/', path, '/')) > 0 AS has_rows
-        FROM %s ORDER BY NOT endsWith(path, '/schema_migrations'), endsWith(path, '/started_backups'), path"""
-            .formatted(location.files(backup.path() + "/.backup", "RawBLOB"));
+        FROM %s ORDER BY position(path, '/%s') = 0, endsWith(path, '/started_backups'), path"""
+            .formatted(location.files(backup.path() + "/.backup", "RawBLOB"), Schema.LOG);
     List<Source> sources =
         location.read(sql).stream()
             .map(line -> line.split("[/\t]", 3))
@@ -136,19 +140,46 @@ final class Restore {
     return URLDecoder.decode(fileName, StandardCharsets.UTF_8);
   }
 
-  private void requireNoNewerSchema() {
-    List<Integer> optional =
-        Migration.all().stream().filter(Migration::isOptional).map(Migration::version).toList();
-    List<String> unknown =
-        execute(
-            "SELECT DISTINCT name FROM %s WHERE version NOT IN (SELECT version FROM schema_migrations) AND NOT has(%s, version)"
-                .formatted(staged, optional));
-    if (!unknown.isEmpty()) {
-      staging.dropAll();
+  /** Refuses a backup that is too old, or newer than the database. It changes no live table. */
+  void requireCompatibleSchema() {
+    Set<String> live = MergeTreeTable.all(writer).keySet();
+    for (Source source : sources().stream().filter(Source::isMigrationLog).toList()) {
+      try {
+        stage(source);
+        if (source.table().equals(Schema.LOG) && Schema.isTooOld(versions(staged))) {
+          throw HooklineException.error(
+              "the backup %s is older than 0.4.0; restore it with %s, and upgrade from there: see docs/operate/upgrade.md"
+                  .formatted(backup.name(), Schema.OLDEST_RELEASE));
+        }
+        if (live.contains(source.table())) {
+          requireNoNewerMigration(source.table());
+        }
+      } finally {
+        staging.dropAll();
+      }
+    }
+  }
+
+  private void requireNoNewerMigration(String log) {
+    Set<Integer> newer = new HashSet<>(versions(staged));
+    versions(log).forEach(newer::remove);
+    if (log.equals(Schema.LOG)) {
+      newer.removeIf(version -> version < Schema.BASELINE);
+      Schema.pipeline().migrations().stream()
+          .filter(Migration::needsUsers)
+          .forEach(migration -> newer.remove(migration.version()));
+    }
+    if (!newer.isEmpty()) {
+      List<String> names =
+          execute("SELECT DISTINCT name FROM %s WHERE has(%s, version)".formatted(staged, newer));
       throw HooklineException.error(
           "the backup %s has migrations that the database lacks: %s; run 'hookline migrate' of the release that made it"
-              .formatted(backup.name(), String.join(", ", unknown)));
+              .formatted(backup.name(), String.join(", ", names)));
     }
+  }
+
+  private List<Integer> versions(String log) {
+    return writer.list(Sql.of("SELECT version FROM " + quote(log)), Integer.class);
   }
 
   /**
@@ -159,16 +190,10 @@ final class Restore {
     MergeTreeTable source = Objects.requireNonNull(MergeTreeTable.all(writer).get(staged));
     String columns =
         quote(target.columns().stream().filter(column -> source.hasColumn(column.name())).toList());
-    // A backup of 0.3.0 still has the bytes of removed payloads.
-    String values =
-        target.hasColumn("payload_expired")
-            ? columns.replace(
-                "`payload`", "if(isNull(payload), " + Literals.NULL_TEXT + ", payload)")
-            : columns;
     String statement =
         target.replacesDuplicates()
             ? """
-            INSERT INTO ${missing} (${columns}) SELECT ${values} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
+            INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
                 AND ${key_and_version} NOT IN (SELECT ${key_and_version} FROM ${live} WHERE _partition_id = {partition:String}) ${settings}"""
             : "INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} WHERE _partition_id = {partition:String} ${settings}";
     // The backup's key, because a migration may have added a column to the live key.
@@ -176,7 +201,6 @@ final class Restore {
         Sql.of(statement)
             .with("missing", missing)
             .with("columns", columns)
-            .with("values", values)
             .with("staged", staged)
             .with("settings", INSERT_SETTINGS)
             .with("live", target.quoted())

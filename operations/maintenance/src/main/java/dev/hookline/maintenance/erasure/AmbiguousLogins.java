@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.SchemaPlugin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,8 +31,6 @@ final class AmbiguousLogins {
       UNION ALL SELECT DISTINCT service FROM service_incidents
       UNION ALL SELECT DISTINCT splitByChar('-', issue_key)[1] FROM issues WHERE source = 'jira'
       UNION ALL SELECT DISTINCT toString(severity) FROM service_alerts
-      UNION ALL SELECT DISTINCT team FROM fact_teams
-      UNION ALL SELECT DISTINCT service FROM fact_services
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
 
   /**
@@ -77,7 +76,12 @@ final class AmbiguousLogins {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    clickHouse.forEach(Sql.of(VOCABULARY), String.class, word -> words.add(Term.normalize(word)));
+    readWords(VOCABULARY);
+    SchemaPlugin.all().forEach(plugin -> readWords(plugin.vocabularyQuery()));
+  }
+
+  private void readWords(String query) {
+    clickHouse.forEach(Sql.of(query), String.class, word -> words.add(Term.normalize(word)));
   }
 
   /** Returns whether a normalized login can also mean something other than the person. */

@@ -13,6 +13,8 @@ import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.PersonHours;
+import dev.hookline.schema.Schema;
+import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.schema.typed.TypedTable;
 import dev.hookline.schema.typed.TypedTables;
 import java.util.ArrayList;
@@ -49,13 +51,15 @@ public final class Erasures implements AutoCloseable {
 
   private static final String EVENTS = "normalized_events";
   private static final String OUTBOX = "outbox";
-  private static final Set<String> TABLES_WITHOUT_NAMES =
-      Set.of("schema_migrations", "erasures", "erasure_sweeps");
+  private static final Set<String> TABLES_WITHOUT_NAMES = Set.of("erasures", "erasure_sweeps");
 
-  /** Events come first, so that a rebuild cannot bring a name back. Facts follow their objects. */
+  private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
+
+  /** Events come first, so that a rebuild cannot bring a name back. Computed tables come last. */
   private static final Comparator<MergeTreeTable> SWEEP_ORDER =
       Comparator.comparing((MergeTreeTable table) -> !table.name().equals(EVENTS))
-          .thenComparing(table -> table.name().startsWith("fact_"));
+          .thenComparing(
+              table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
 
   /**
    * Selects the events whose person_id is a placeholder. Only Jira Data Center has logins as ids,
@@ -94,7 +98,7 @@ public final class Erasures implements AutoCloseable {
     store.synchronize(List.of());
   }
 
-  /** Returns a text, such as a catalog in JSON, with placeholders for all erased strings. */
+  /** Returns a text, which may be JSON, with placeholders for all erased strings. */
   public String scrub(String text) {
     Set<Erasure> erasures = store.synchronize(List.of());
     return erasures.isEmpty()
@@ -204,6 +208,9 @@ public final class Erasures implements AutoCloseable {
       swept.load();
     }
     List<MergeTreeTable> tables = sweptTables(allRows);
+    if (allRows && PLUGINS.isEmpty()) {
+      warnOfUnknownTables(tables);
+    }
     RowRewrite.completeCommitted(writer, tables);
     Replacements.dropAbandoned(writer);
     // The sweep of the events adds rows to the typed tables, so their partitions are listed after
@@ -219,6 +226,24 @@ public final class Erasures implements AutoCloseable {
       count(counts, OUTBOX, outbox.get().run(scrubber, erasuresHash, allRows));
     }
     return counts;
+  }
+
+  /** The tables may be an application's, whose plugin would have led to further names. */
+  private void warnOfUnknownTables(List<MergeTreeTable> tables) {
+    List<String> known = Schema.pipeline().tables();
+    List<String> unknown =
+        tables.stream()
+            .map(MergeTreeTable::name)
+            .filter(name -> !known.contains(name) && !name.startsWith("typed_"))
+            .filter(name -> !StagingTables.isStaging(name))
+            .toList();
+    if (!unknown.isEmpty()) {
+      warnings.add(
+          ("this build does not define the tables %s. The erased strings are replaced there too, but"
+                  + " other names of the person that only these tables have are not found. Erase"
+                  + " those names as well, or drop the tables")
+              .formatted(String.join(", ", unknown)));
+    }
   }
 
   private Map<String, Long> sweepTables(
@@ -292,19 +317,20 @@ public final class Erasures implements AutoCloseable {
     }
   }
 
-  /** Returns a message for each typed table that the last sweep could not fill. */
+  /** Returns what the last sweep could not do, such as filling a typed table. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
   /**
-   * Returns the tables that have text, including the user's own tables.
+   * Returns the tables that have text, including the tables that users have created.
    *
    * @param withStaging whether to include what a rebuild or a restore has staged
    */
   private List<MergeTreeTable> sweptTables(boolean withStaging) {
     return MergeTreeTable.all(writer).values().stream()
         .filter(table -> !TABLES_WITHOUT_NAMES.contains(table.name()))
+        .filter(table -> !table.name().startsWith(Schema.LOG))
         .filter(
             table ->
                 !SweptRows.textColumns(table).isEmpty()

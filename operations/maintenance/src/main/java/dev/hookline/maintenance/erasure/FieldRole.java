@@ -27,7 +27,7 @@ enum FieldRole {
           "(user|author|updateAuthor|committer|pusher|tagger|sender|owner|actor|agent|member|creator|reporter|assignee|reviewer)s?");
   private static final Pattern TIME_ZONE_KEY = Pattern.compile("(?i)time_?zone");
   private static final Set<String> NAME_KEYS = Set.of("name", "full_name", "key", "summary");
-  private static final Set<String> CATALOG_LISTS_OF_PEOPLE = Set.of("teams", "bots", "agents");
+  private static final Set<String> LISTS_OF_PEOPLE = Set.of("teams", "bots", "agents");
 
   static FieldRole ofColumn(String name) {
     if (PERSON_COLUMN.matcher(name).matches()) {
@@ -52,14 +52,14 @@ enum FieldRole {
     boolean isPerson =
         PERSON_KEY.matcher(key).matches()
             || (NAME_KEYS.contains(key) && PERSON_OBJECT.matcher(parent).matches())
-            || (path.size() <= 2 && CATALOG_LISTS_OF_PEOPLE.contains(path.get(0)));
+            || (path.size() <= 2 && LISTS_OF_PEOPLE.contains(path.get(0)));
     if (isPerson) {
       return PERSON;
     }
     return TIME_ZONE_KEY.matcher(key).matches() ? RESERVED : TEXT;
   }
 
-  /** Returns the role of the keys of a JSON object. Users choose keys only in the catalog. */
+  /** Returns the role of the keys of a JSON object. Only a few objects have names as keys. */
   static FieldRole ofJsonKeys(List<String> path) {
     return switch (path.size() == 1 ? path.get(0) : "") {
       case "people" -> PERSON;

@@ -1,9 +1,9 @@
 package dev.hookline.maintenance.erasure;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.SchemaPlugin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Finds the other strings of a person in the accounts, the catalogs and the payloads. */
+/** Finds the other strings of a person in the accounts, the payloads and the plugins' tables. */
 public final class PersonSearch {
 
   /**
@@ -62,6 +62,9 @@ public final class PersonSearch {
       WHERE id <> '' GROUP BY source, id ORDER BY source, id""";
 
   private record AccountRow(String source, String id, List<String> logins, String organisations) {}
+
+  /** A row of {@link SchemaPlugin#peopleQuery}. */
+  private record ListedPerson(String name, List<String> accounts, String origin) {}
 
   private record KnownAccount(String id, List<String> logins, String organisations) {}
 
@@ -141,12 +144,13 @@ public final class PersonSearch {
   }
 
   private void findOtherStrings() {
-    Sql documents = Sql.of("SELECT document FROM catalogs");
-    List<JsonNode> catalogs =
-        clickHouse.strings(documents).stream().map(JsonStrings::parse).toList();
+    List<ListedPerson> people = new ArrayList<>();
+    for (SchemaPlugin plugin : SchemaPlugin.all()) {
+      people.addAll(clickHouse.list(Sql.of(plugin.peopleQuery()), ListedPerson.class));
+    }
     for (int round = 0; round < MAX_ROUNDS && !searched.containsAll(identifying); round++) {
       accounts.forEach(this::followAccount);
-      catalogs.forEach(catalog -> catalog.path("people").forEachEntry(this::followCatalogEntry));
+      people.forEach(this::followListedPerson);
       accounts.forEach(this::followAccount);
       List<String> strings = identifying.stream().filter(text -> !searched.contains(text)).toList();
       searched.addAll(strings);
@@ -205,20 +209,20 @@ public final class PersonSearch {
   }
 
   /** Follows an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]}. */
-  private void followCatalogEntry(String name, JsonNode listedAccounts) {
-    List<String> ids = listedAccounts.valueStream().map(id -> Term.lower(id.asText())).toList();
+  private void followListedPerson(ListedPerson person) {
+    List<String> ids = person.accounts().stream().map(Term::lower).toList();
     List<String> logins =
         ids.stream()
             .map(id -> id.substring(id.indexOf(':') + 1))
             .filter(login -> !PersonFields.isOpaqueJiraId(login))
             .map(Term::normalize)
             .toList();
-    if (identifying.contains(Term.normalize(name))
+    if (identifying.contains(Term.normalize(person.name()))
         || ids.stream().anyMatch(accountIds::contains)
         || logins.stream().anyMatch(identifying::contains)) {
       accountIds.addAll(ids);
-      addName(name, "catalog");
-      logins.forEach(login -> add(login, true, "catalog"));
+      addName(person.name(), person.origin());
+      logins.forEach(login -> add(login, true, person.origin()));
     }
   }
 

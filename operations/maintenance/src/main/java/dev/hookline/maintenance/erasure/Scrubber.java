@@ -27,7 +27,7 @@ final class Scrubber {
   private static final Pattern BEFORE_MENTION =
       Pattern.compile("((?<![\\w./-])[@＠]|://(www\\.)?git(hub|lab)\\.[\\w.-]+/)\\z");
 
-  /** Precedes a login in Jira's mentions, the catalog, a merge's subject and malformed JSON. */
+  /** Precedes a login in Jira's mentions, github:ada, a merge's subject and malformed JSON. */
   private static final Pattern BEFORE_LOGIN =
       Pattern.compile(
           "(\\[~|\\b(github|gitlab|gitea|jira|pagerduty):|[?&](username|ownerid)=|#\\d+ from "

@@ -3,6 +3,8 @@ package dev.hookline.maintenance.erasure;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
+import dev.hookline.schema.SchemaPlugin;
+import dev.hookline.schema.objects.ErasureLabel;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -22,7 +24,7 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
   private static final Pattern BLOCK_NUMBER_SETTING =
       Pattern.compile("enable_block_number_column = (1|true)");
 
-  /** These columns identify events and scopes. A change would break deduplication or the audit. */
+  /** These columns identify events. A change would break deduplication or the audit. */
   private static final Set<String> IDENTITY_COLUMNS =
       Set.of(
           "org",
@@ -34,8 +36,9 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
           "hook",
           "content_hash",
           "topic",
-          "topic_id",
-          "scope");
+          "topic_id");
+
+  private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
 
   SweptRows(MergeTreeTable table, String partition, long firstBlock) {
     this(table, partition, firstBlock, Sql.of("true"));
@@ -46,6 +49,10 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
     return table.columns().stream()
         .filter(column -> TEXT_TYPE.matcher(column.type()).matches())
         .filter(column -> !IDENTITY_COLUMNS.contains(column.name()))
+        .filter(
+            column ->
+                PLUGINS.stream()
+                    .noneMatch(plugin -> plugin.identityColumns().contains(column.name())))
         .toList();
   }
 
@@ -86,14 +93,11 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
   }
 
   /**
-   * Returns the label of a mutation that changes these rows and keeps their keys; empty if these
-   * are all rows. The fact store finds the label in {@code system.mutations}, and reads only these
-   * rows again instead of all objects.
+   * Returns the {@link ErasureLabel} of a mutation that changes these rows and keeps their keys;
+   * empty if these are all rows.
    */
   String mutationLabel() {
-    return firstBlock == 0 || !hasBlockNumbers()
-        ? ""
-        : "erasure changed rows from block " + firstBlock;
+    return firstBlock == 0 || !hasBlockNumbers() ? "" : ErasureLabel.of(firstBlock);
   }
 
   /** Binds the values of {@link #condition}. */

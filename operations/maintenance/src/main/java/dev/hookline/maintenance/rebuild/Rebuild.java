@@ -65,7 +65,7 @@ public final class Rebuild {
     long start = System.nanoTime();
     Map<ObjectType, ObjectTable> byType = ObjectTable.all(writer);
     List<ObjectTable> tables = new ArrayList<>(byType.values());
-    // Repositories come last. Their insert makes the fact store notice the earlier deletions.
+    // Repositories come last. Their insert makes readers of new rows notice the earlier deletions.
     Collections.reverse(tables);
     StagedObjects staging = new StagedObjects(writer, byType);
     progress.accept("creating the staging tables");

@@ -329,22 +329,25 @@ class BackupIT {
   }
 
   @Test
-  void theBytesBehindARemovedPayloadSurviveNeitherTheUpgradeNorARestore() {
-    String stored =
-        "SELECT count(), count(payload), countIf(assumeNotNull(payload) != '') FROM normalized_events";
+  void restoresABackupOfTheOldestReleaseAndRefusesAnOlderOne() {
     insertEvents(0, 2);
-    run(
-        "ALTER TABLE normalized_events UPDATE payload = NULL WHERE event_id = '0' SETTINGS mutations_sync = 2");
-    assertThat(run(stored)).as("what 0.3.0 has left").isEqualTo("2\t1\t2");
-    Backup backup = backups.create(true);
-
-    run("ALTER TABLE schema_migrations DELETE WHERE version >= 39 SETTINGS mutations_sync = 2");
-    migrate();
-    await().atMost(Duration.ofMinutes(2)).until(() -> run(stored).equals("2\t1\t1"));
-
+    String release = "INSERT INTO schema_migrations (version) SELECT number + 1 FROM numbers(%d)";
+    run(release.formatted(37));
+    Backup older = backups.create(true);
+    run(release.formatted(43));
+    Backup oldest = backups.create(true);
+    run("ALTER TABLE schema_migrations DELETE WHERE version <= 43 SETTINGS mutations_sync = 2");
     deleteEvents();
-    backups.restore(backup, step -> {});
-    assertThat(run(stored)).isEqualTo("2\t1\t1");
+
+    assertThatThrownBy(() -> backups.requireRestorable(older))
+        .hasMessageContaining("restore it with 0.4.0 (commit 4d688a85)");
+    assertThatThrownBy(() -> backups.restore(older, step -> {})).hasMessageContaining("older than");
+    assertThat(run("SELECT count() FROM normalized_events")).isEqualTo("0");
+    assertThat(run("SHOW TABLES LIKE 'restore%'")).isEmpty();
+
+    backups.restore(oldest, step -> {});
+    assertThat(run("SELECT count() FROM normalized_events")).isEqualTo("2");
+    assertThat(run("SELECT min(version) FROM schema_migrations")).isEqualTo("101");
   }
 
   @Test

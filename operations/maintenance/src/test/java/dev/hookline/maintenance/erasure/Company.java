@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
@@ -13,18 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** A month of a simulated company, in which Barbara has left traces of many kinds. */
-final class Company {
+public final class Company {
 
   /** Her strings in any encoding. The login barbara2 is somebody else's. */
   static final String HER_STRINGS = "(?i)barbara([^2]|$)|liskov|b@mit";
-
-  static final String CATALOG =
-      json(
-          "{'people':{'Barbara Liskov':['github:barbara','jira:bliskov']},"
-              + "'corrections':[{'incident':'Q1','caused_by':'none','why':'Barbara Liskov said so'}],"
-              + "'teams':{'search':['Barbara Liskov','github:donald'],'shop':['github:ada','github:barbara2']}}");
 
   private static final Instant END = Instant.parse("2026-03-15T12:00:00Z");
 
@@ -49,7 +45,7 @@ final class Company {
   private Company() {}
 
   /** Writes what the job would write. A second call is a replay. */
-  static void write(ClickHouseClient writer) {
+  public static void write(ClickHouseClient writer) {
     EventLoader rows = new EventLoader();
     String block = UUID.randomUUID().toString();
     // The view adds up late events itself. So only Barbara's hour in Jira needs a row.
@@ -78,11 +74,19 @@ final class Company {
         "TSV");
   }
 
-  static void applyCatalog(ClickHouseClient writer, String document, int version) {
-    writer.text(
-        "INSERT INTO catalogs (org, document, version) VALUES ('acme', %s, %d)"
-            .formatted(Literals.of(document), version),
-        "TSV");
+  /** Returns the tables in which any column of any stored row has one of her strings. */
+  public static List<String> tablesWithHerStrings(ClickHouseClient writer) {
+    Sql tables =
+        Sql.of(
+            "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine NOT LIKE '%View'");
+    String search =
+        writer.strings(tables).stream()
+            .map(
+                table ->
+                    "SELECT DISTINCT '%1$s' AS name FROM %1$s WHERE match(toValidUTF8(toString(tuple(*))), %2$s)"
+                        .formatted(table, Literals.of(HER_STRINGS)))
+            .collect(Collectors.joining(" UNION ALL "));
+    return writer.text("SELECT name FROM (" + search + ") ORDER BY name", "TSV").lines().toList();
   }
 
   private static List<NormalizedEvent> events() {

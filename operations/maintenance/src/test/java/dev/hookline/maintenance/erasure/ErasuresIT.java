@@ -8,9 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.audit.AuditQueries;
 import dev.hookline.audit.ObjectComparison;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.outbox.Message;
@@ -19,6 +17,7 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -48,16 +46,12 @@ class ErasuresIT {
   static final ServersExtension STACK =
       ServersExtension.with(ServerType.CLICKHOUSE, ServerType.POSTGRES);
 
-  /** Numbers of teams, the versions and identities of events, and what is not hers. */
+  /** Counts of objects, the versions and identities of events, and what is not hers. */
   private static final List<String> NUMBERS =
       List.of(
-          "SELECT teams, count(), countIf(counted), sum(lead_seconds) FROM v_changes GROUP BY ALL ORDER BY ALL",
-          "SELECT teams, state, count(), sum(reviews), sum(pickup_seconds) FROM fact_pull_requests FINAL GROUP BY ALL ORDER BY ALL",
-          "SELECT teams, count(), uniqExact(person) FROM fact_reviews FINAL GROUP BY ALL ORDER BY ALL",
-          "SELECT teams, count(), countIf(failed) FROM fact_deployments FINAL GROUP BY ALL ORDER BY ALL",
-          "SELECT team, count() FROM fact_teams FINAL GROUP BY ALL ORDER BY ALL",
+          "SELECT state, count(), uniqExact(author_id) FROM v_pull_request_objects GROUP BY ALL ORDER BY ALL",
           "SELECT count(), uniqExact(person_id), sum(events) FROM v_employee_metrics_hourly",
-          "SELECT count(), uniqExact(person), countIf(login = 'barbara2') FROM v_accounts",
+          "SELECT uniqExact(source, account_id), countIf(login = 'barbara2') FROM accounts FINAL",
           "SELECT count(), groupBitXor(cityHash64(event_id, version, content_hash)) FROM v_events",
           "SELECT count() FROM tags FINAL");
 
@@ -76,18 +70,14 @@ class ErasuresIT {
     erasures = new Erasures(writer, ErasureConfigs.in(home.resolve("erasures")), postgres);
 
     Company.write(writer);
-    Company.applyCatalog(writer, Company.CATALOG, 1);
     run(
         "INSERT INTO audits (audited_at, report) VALUES (now(), '{\"examples\":[\"jira bliskov: 1\"]}')");
     run(
         "CREATE TABLE added_later (n UInt8, notes Array(Nullable(String))) ENGINE = MergeTree ORDER BY n");
     run("INSERT INTO added_later VALUES (1, ['by barbara', NULL])");
-    run(
-        "INSERT INTO findings (org, series) VALUES ('acme', [('team', 'core', 'lead-time', 'no shift', 40)])");
     sendMessage("first");
-    FactStore.updateAll(writer);
     numbersBefore = numbers();
-    assertThat(numbersBefore.subList(0, 3)).allMatch(rows -> rows.toString().contains("search"));
+    assertThat(numbersBefore).noneMatch(List::isEmpty);
   }
 
   @AfterAll
@@ -100,9 +90,9 @@ class ErasuresIT {
 
   @Test
   @Order(1)
-  void aLoginLeadsToHerOtherStringsAndThePreviewChangesNothing() throws Exception {
+  void herLoginsLeadToHerOtherStringsAndThePreviewChangesNothing() throws Exception {
     List<String> tablesWithHerName = traces();
-    List<Term> terms = find("Barbara");
+    List<Term> terms = find("Barbara", "bliskov");
 
     assertThat(terms)
         .map(term -> term.text().replaceAll("^\\d+", "ID"))
@@ -118,8 +108,7 @@ class ErasuresIT {
     assertThat(erasures.preview(terms, step -> {}).rows().keySet())
         .containsExactlyInAnyOrderElementsOf(tablesWithHerName)
         .contains("normalized_events", "rejected_events", "employee_metrics_hourly", "tags")
-        .contains("pull_requests", "fact_changes", "fact_reviews")
-        .contains("catalogs", "audits", "fact_teams", "added_later", "outbox");
+        .contains("pull_requests", "audits", "added_later", "outbox");
     assertThat(erasures.sweep(step -> assertThat(step).isNull())).isEmpty();
     assertThat(traces()).isEqualTo(tablesWithHerName);
     assertThat(home.resolve("erasures")).doesNotExist();
@@ -131,7 +120,7 @@ class ErasuresIT {
   @Order(2)
   void theWorkerFinishesAKilledErasure() throws Exception {
     List<String> hourly = run("SELECT sum(events) FROM events_by_hour");
-    erasures.add(find("barbara"));
+    erasures.add(find("barbara", "bliskov"));
     Consumer<String> kill =
         step -> {
           if (step.contains("commits")) {
@@ -155,6 +144,11 @@ class ErasuresIT {
         .isNotEmpty()
         .noneMatch(command -> command.matches("(?s).*(" + Company.HER_STRINGS + ").*"));
     assertThat(erasures.sweep(step -> {})).as("a second time").isEmpty();
+    assertThat(
+            String.join("", erasures.warnings())
+                .contains("does not define the tables added_later."))
+        .as("a warning, unless a plugin could have defined the table")
+        .isEqualTo(SchemaPlugin.all().isEmpty());
   }
 
   @Test
@@ -172,14 +166,10 @@ class ErasuresIT {
     run("ALTER TABLE audits DELETE WHERE report = 'barbara' SETTINGS mutations_sync = 2");
 
     Company.write(writer);
-    Company.applyCatalog(writer, Company.CATALOG, 2);
     sendMessage("second");
-    FactStore.updateAll(writer);
     erasures.sweepNew(step -> {});
 
     assertErased();
-    assertThat(run("SELECT document FROM catalogs FINAL"))
-        .containsExactly(erasures.scrub(Company.CATALOG));
   }
 
   @Test
@@ -240,9 +230,7 @@ class ErasuresIT {
 
   private static void assertErased() {
     assertThat(traces()).isEmpty();
-    FactStore.updateAll(writer);
     assertThat(numbers()).isEqualTo(numbersBefore);
-    assertThat(traces()).as("with new facts").isEmpty();
     assertThat(ObjectComparison.ofIdleJob(writer))
         .allSatisfy(table -> assertThat(table.differences()).isEmpty());
     AuditQueries audit =
@@ -255,16 +243,7 @@ class ErasuresIT {
 
   /** Returns the tables in which any column of any stored row has one of her strings. */
   private static List<String> traces() {
-    String search =
-        run(
-                "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine NOT LIKE '%View'")
-            .stream()
-            .map(
-                table ->
-                    "SELECT DISTINCT '%1$s' AS name FROM %1$s WHERE match(toValidUTF8(toString(tuple(*))), %2$s)"
-                        .formatted(table, Literals.of(Company.HER_STRINGS)))
-            .collect(Collectors.joining(" UNION ALL "));
-    List<String> tables = new ArrayList<>(run("SELECT name FROM (" + search + ") ORDER BY name"));
+    List<String> tables = new ArrayList<>(Company.tablesWithHerStrings(writer));
     tables.addAll(
         outbox.query(
             "SELECT DISTINCT 'outbox' FROM outbox WHERE outbox::text || convert_from(body, 'UTF8') ~ ?",
@@ -294,8 +273,8 @@ class ErasuresIT {
                     List.of())));
   }
 
-  private static List<Term> find(String login) {
-    var request = new PersonSearch.Request(List.of(login), List.of(), List.of(), true);
+  private static List<Term> find(String... logins) {
+    var request = new PersonSearch.Request(List.of(logins), List.of(), List.of(), true);
     return PersonSearch.find(writer, request, step -> {}).terms();
   }
 

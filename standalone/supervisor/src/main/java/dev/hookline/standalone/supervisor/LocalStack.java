@@ -78,8 +78,7 @@ final class LocalStack implements AutoCloseable {
 
   private void migrate(Installation installation) {
     progress.accept("Migrating ...");
-    createdDatabase =
-        Migrations.apply(installation).stream().anyMatch(line -> line.contains("V001_"));
+    createdDatabase = Migrations.apply(installation).createdDatabase();
   }
 
   /** Whether {@link #start} found ClickHouse without Hookline's tables. */

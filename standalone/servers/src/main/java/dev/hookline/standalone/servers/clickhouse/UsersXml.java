@@ -40,11 +40,8 @@ final class UsersXml {
   static String statements(String database, Function<Password, String> passwords) {
     String sql =
         Template.read("clickhouse/migration-user.sql")
-            + Template.read("clickhouse/V002__users.sql")
-            + Template.read("clickhouse/V029__settings_of_users.sql")
-            + Template.read("clickhouse/V032__own_tables_and_users.sql")
-            + Template.read("clickhouse/V038__disk_limits_of_users.sql")
-            + Template.read("clickhouse/V044__constant_filters_of_users.sql");
+            + Template.read("clickhouse/V102__users.sql")
+            + Template.read("clickhouse/V103__optional_grants_of_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(

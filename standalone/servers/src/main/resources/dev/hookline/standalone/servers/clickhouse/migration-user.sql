@@ -1,4 +1,4 @@
--- The user who runs the migrations on the embedded engine. V002__users.sql defines the others.
+-- The user who runs the migrations on the embedded engine. V102__users.sql defines the others.
 CREATE USER IF NOT EXISTS hookline_migration
     IDENTIFIED WITH sha256_hash BY ${migration_password_sha256}
     SETTINGS

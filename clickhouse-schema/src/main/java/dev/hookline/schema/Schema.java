@@ -1,0 +1,72 @@
+package dev.hookline.schema;
+
+import dev.hookline.clients.clickhouse.SqlFiles;
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The tables and views of the pipeline, or of a {@link SchemaPlugin}. Each schema has a migration
+ * log of its own, and all share one database.
+ *
+ * @param migrations by ascending version; the first one creates the {@link #log}
+ */
+public record Schema(String name, List<Migration> migrations, List<View> views) {
+
+  /** The name of the pipeline's schema. */
+  public static final String PIPELINE = "pipeline";
+
+  /** The pipeline's migration log. The name of every other log starts with it. */
+  public static final String LOG = "schema_migrations";
+
+  /** The release that an older database or backup must be upgraded to first. */
+  public static final String OLDEST_RELEASE = "0.4.0 (commit 4d688a85)";
+
+  /** The first version of the pipeline's baseline. Its log may still have lower ones. */
+  public static final int BASELINE = 101;
+
+  private static final int LAST_VERSION_OF_OLDEST_RELEASE = 43;
+
+  private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
+
+  /** Returns the schemas of this build, in the order in which they are migrated. */
+  public static List<Schema> all() {
+    Stream<Schema> plugins =
+        SchemaPlugin.all().stream().map(plugin -> read(plugin.name(), plugin.getClass()));
+    return Stream.concat(Stream.of(pipeline()), plugins).toList();
+  }
+
+  /** Returns the pipeline's schema. */
+  public static Schema pipeline() {
+    return read(PIPELINE, Schema.class);
+  }
+
+  private static Schema read(String name, Class<?> module) {
+    SqlFiles migrations = new SqlFiles(module, "migrations");
+    SqlFiles views = new SqlFiles(module, "views");
+    return new Schema(
+        name,
+        migrations.list().stream().map(file -> Migration.of(file, migrations.read(file))).toList(),
+        views.list().stream().map(file -> View.of(file, views.read(file))).toList());
+  }
+
+  /** Returns whether the versions in a {@link #LOG} end before {@link #OLDEST_RELEASE}. */
+  public static boolean isTooOld(Collection<Integer> versions) {
+    return versions.stream().anyMatch(version -> version < BASELINE)
+        && !versions.contains(LAST_VERSION_OF_OLDEST_RELEASE);
+  }
+
+  /** Returns the table that records the applied migrations. */
+  public String log() {
+    return name.equals(PIPELINE) ? LOG : LOG + "_" + name;
+  }
+
+  /** Returns the tables that the migrations create. */
+  public List<String> tables() {
+    return migrations.stream()
+        .flatMap(migration -> TABLE.matcher(migration.sql()).results())
+        .map(table -> table.group(1))
+        .toList();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.hookline.metrics.schema;
+
+import dev.hookline.schema.SchemaPlugin;
+import java.util.Set;
+
+/** Adds the catalogs, the facts and the findings, and the views on them. */
+public final class MetricsSchemaPlugin implements SchemaPlugin {
+
+  /** For the service loader. */
+  public MetricsSchemaPlugin() {}
+
+  @Override
+  public String name() {
+    return "metrics";
+  }
+
+  @Override
+  public boolean isComputed(String table) {
+    return table.startsWith("fact_");
+  }
+
+  @Override
+  public Set<String> identityColumns() {
+    return Set.of("scope");
+  }
+
+  @Override
+  public String vocabularyQuery() {
+    return "SELECT DISTINCT team FROM fact_teams UNION ALL SELECT DISTINCT service FROM fact_services";
+  }
+
+  /** Reads every stored version of a catalog, because an older one may have a former name. */
+  @Override
+  public String peopleQuery() {
+    return """
+        SELECT person.1 AS name, person.2 AS accounts, 'catalog' AS origin
+        FROM catalogs ARRAY JOIN JSONExtractKeysAndValues(document, 'people', 'Array(String)') AS person""";
+  }
+}
