@@ -17,6 +17,11 @@ public interface CliPlugin {
   /** Returns picocli commands by their heading in the help. {@link CommandFactory} creates them. */
   Map<CommandGroup, List<Class<?>>> commands();
 
+  /** Returns subcommands of {@code connect}. Each replaces the pipeline's one of the same name. */
+  default List<Class<?>> connectCommands() {
+    return List.of();
+  }
+
   /** Returns the installation that this plugin runs on this machine, if it is up. */
   default Optional<LocalInstallation> localInstallation(CliContext context) {
     return Optional.empty();

@@ -3,7 +3,7 @@ package dev.hookline.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import dev.hookline.cli.command.CommandFactory;
-import dev.hookline.cli.connect.ConnectSenderCommand;
+import dev.hookline.cli.connect.ConnectCommand;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -75,7 +75,7 @@ public final class HooklineMain {
                         groups.put(type.getAnnotation(Command.class).name(), group);
                       }));
     }
-    ConnectSenderCommand.addAll(line.getSubcommands().get("connect"), context);
+    ConnectCommand.addSources(line.getSubcommands().get("connect"), context);
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));

@@ -12,7 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that read a provider's API. */
-final class ApiOptions {
+public final class ApiOptions {
   @Option(names = "--org", description = "The organisation, as in the address of its webhooks.")
   private Optional<String> org = Optional.empty();
 
@@ -23,11 +23,11 @@ final class ApiOptions {
   private Optional<Path> file = Optional.empty();
 
   /** Without credentials for the source, those of {@code hookline connect} are used. */
-  ApiConfig load(CliContext context, String source) {
+  public ApiConfig load(CliContext context, String source) {
     ApiConfig config =
         Settings.load(
             file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
-    // An import from Jira takes the organisation of the connected GitHub.
+    // Jira has no stored access, and takes the organisation of the connected GitHub.
     String connected = source.equals("gitlab") ? source : "github";
     ConnectionStore store =
         ConnectionStore.of(context.environment()).orElse(ConnectionStore.in(context.home()));
@@ -56,7 +56,8 @@ final class ApiOptions {
     return new ApiConfig(Optional.of(key.org()), github, gitlab, config.jira());
   }
 
-  String org(ApiConfig config) {
+  /** Returns the organisation that the option or the settings name, and validates it. */
+  public String org(ApiConfig config) {
     String name =
         org.or(config::org)
             .orElseThrow(

@@ -30,9 +30,9 @@ public final class FactsWait {
   }
 
   /** Waits for the job to write the imported events, and then for the worker, if it runs. */
-  static void afterImport(Installation installation, Terminal terminal, String org)
+  public static void afterImport(Installation installation, Terminal terminal, String org)
       throws InterruptedException {
-    ImportCommand.awaitJob(installation, terminal);
+    StoredEventsWait.run(installation, terminal);
     await(installation, terminal, org, TIMEOUT_AFTER_IMPORT);
   }
 

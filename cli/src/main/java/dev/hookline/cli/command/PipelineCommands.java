@@ -14,8 +14,7 @@ public final class PipelineCommands implements CliPlugin {
         CommandGroup.RUN,
         List.of(StatusCommand.class),
         CommandGroup.INGEST,
-        List.of(
-            ConnectCommand.class, ImportCommand.class, ReconcileCommand.class, TableCommand.class),
+        List.of(ConnectCommand.class, ReconcileCommand.class, TableCommand.class),
         CommandGroup.ASK,
         List.of(QueryCommand.class),
         CommandGroup.CHECK,

@@ -93,9 +93,9 @@ public final class ReconcileCommand extends InstallationCommand {
     terminal.log("querying GitLab; the first run reads 7 days of deliveries");
     Reconciler.Result result =
         new GitLabReconciler(api, org, installation.requireWriter(), gateway::offer)
-            .run(repositories, () -> ImportCommand.awaitJob(installation, terminal));
+            .run(repositories, () -> StoredEventsWait.run(installation, terminal));
     if (result.redelivered() > 0) {
-      ImportCommand.awaitJob(installation, terminal);
+      StoredEventsWait.run(installation, terminal);
     }
     return result;
   }

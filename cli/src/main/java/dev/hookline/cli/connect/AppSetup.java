@@ -104,7 +104,7 @@ record AppSetup(
   }
 
   /** Points the stored App at the gateway, and waits for its installation and a delivery. */
-  int finish(Duration timeout) throws InterruptedException {
+  int finish(Duration timeout, String workerNote) throws InterruptedException {
     ConnectionStore store = connection.store();
     var github = store.read(connection.key(), "api", ApiConfig.GitHub.class).orElseThrow();
     String page = store.read(connection.key(), "app", App.class).orElseThrow().installPage();
@@ -131,7 +131,7 @@ record AppSetup(
       throw HooklineException.checkFailed(problem.get() + ". Then run this command again");
     }
     print("Connected: a delivery from GitHub to " + hookUrl() + " is stored.");
-    print("The worker imports the history, and requests missed deliveries.");
+    print(workerNote);
     connection.printPage();
     return ExitCode.OK;
   }

@@ -44,7 +44,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   }
 
   @Override
-  ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(Connection connection) {
     SourceDescription next = descriptions().get(source());
     if (previousDescription(connection)
         .filter(previous -> !previous.identifiesLike(next))

@@ -5,6 +5,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Durations;
+import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.reconciler.api.ApiConfig;
@@ -13,20 +14,17 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline connect github}: chooses between an App and a token. */
+/** {@code hookline connect github}: creates a GitHub App. */
 @Command(
     name = "github",
-    description = "Create a GitHub App, and import the history.",
-    footer = {
-      "",
-      "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",
-      "Exit code 1 if a step is still missing; run it again to continue."
-    })
-final class ConnectGitHubCommand extends InstallationCommand {
+    description = "Create a GitHub App that sends the webhooks.",
+    footer = {"", "Exit code 1 if a step is still missing; run it again to continue."})
+public class ConnectGitHubCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "OWNER", description = "The organisation or account at GitHub.")
   private String owner;
@@ -99,16 +97,14 @@ final class ConnectGitHubCommand extends InstallationCommand {
     boolean hasApp = stored.flatMap(ApiConfig.GitHub::appId).isPresent();
     var token = given.token().or(() -> stored.flatMap(ApiConfig.GitHub::token));
     if (!hasApp && url.isEmpty() && token.isPresent()) {
-      return new TokenSetup(connection, api, owner).run(token.get(), timeout);
+      OptionalInt exitCode = connectWithToken(connection, api, owner, token.get(), timeout);
+      if (exitCode.isPresent()) {
+        return exitCode.getAsInt();
+      }
     }
     Optional<String> address = url.or(connection::knownUrl);
     if (address.isEmpty()) {
-      """
-      The gateway listens at %s. GitHub is not connected yet.
-      Give the gateway a public HTTPS address, with a proxy or a tunnel. Then run this command again with
-        --url https://THAT-ADDRESS
-      Without a public address, set HOOKLINE_GITHUB_TOKEN and run it again: Hookline then imports every hour.
-      """
+      missingAddressAdvice()
           .formatted(connection.installation().gateway())
           .lines()
           .forEach(connection.terminal()::print);
@@ -120,7 +116,28 @@ final class ConnectGitHubCommand extends InstallationCommand {
     } else if (!hasApp) {
       setup.create(personal, port, timeout);
     }
-    return setup.finish(timeout);
+    return setup.finish(timeout, workerNote());
+  }
+
+  /** Connects without webhooks, and returns the exit code; empty if nothing could use the token. */
+  protected OptionalInt connectWithToken(
+      Connection connection, URI api, String owner, Secret token, Duration timeout)
+      throws InterruptedException {
+    return OptionalInt.empty();
+  }
+
+  /** Returns what to do without a public address, with a placeholder for the gateway's address. */
+  protected String missingAddressAdvice() {
+    return """
+        The gateway listens at %s. GitHub is not connected yet.
+        Give the gateway a public HTTPS address, with a proxy or a tunnel. Then run this command again with
+          --url https://THAT-ADDRESS
+        """;
+  }
+
+  /** Returns the sentence that says what the worker does with the App. */
+  protected String workerNote() {
+    return "The worker requests missed deliveries.";
   }
 
   /**

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Connects a source that needs only a secret, and prints what to enter where. */
-abstract class ConnectSecretCommand extends InstallationCommand {
+public abstract class ConnectSecretCommand extends InstallationCommand {
 
   private final String source;
   private final String instructions;
@@ -40,7 +40,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   private Optional<String> url = Optional.empty();
 
   /** The instructions have the placeholders {url}, {source}, {org} and {secret}. */
-  ConnectSecretCommand(String source, String instructions) {
+  protected ConnectSecretCommand(String source, String instructions) {
     this.source = source;
     this.instructions = instructions;
   }
@@ -59,7 +59,8 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     return Map.of();
   }
 
-  String instructions() {
+  /** Returns what to enter where, with the placeholders that the constructor describes. */
+  protected String instructions() {
     return instructions;
   }
 
@@ -74,7 +75,7 @@ abstract class ConnectSecretCommand extends InstallationCommand {
   }
 
   /** Returns the sections to store beside the webhook's. */
-  ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(Connection connection) {
     return object();
   }
 
@@ -119,12 +120,13 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
+  /** {@code hookline connect gitlab}. */
   @Command(
       name = "gitlab",
       description = "Generate the token of a GitLab webhook.",
-      footer = "%nWith HOOKLINE_GITLAB_TOKEN, it also imports and reconciles.")
-  static final class GitLab extends ConnectSecretCommand {
-    GitLab() {
+      footer = "%nWith HOOKLINE_GITLAB_TOKEN, the worker also recovers missed deliveries.")
+  public static class GitLab extends ConnectSecretCommand {
+    protected GitLab() {
       super(
           "gitlab",
           """
@@ -139,8 +141,17 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     }
 
     @Override
-    ObjectNode sections(Connection connection) {
-      return new GitLabAccess(context, connection).sections();
+    protected ObjectNode sections(Connection connection) {
+      ObjectNode sections = new GitLabAccess(context, connection).sections();
+      connection.terminal().print(workerNote(/* hasToken= */ !sections.isEmpty()));
+      return sections;
+    }
+
+    /** Returns the sentence that says what the worker does with a token. */
+    protected String workerNote(boolean hasToken) {
+      return hasToken
+          ? "With a public address, the worker recovers missed deliveries."
+          : "For missed deliveries, set HOOKLINE_GITLAB_TOKEN (scope read_api) and run this again.";
     }
 
     /** This form serves as a signing token and as a secret token. */
@@ -150,9 +161,10 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
+  /** {@code hookline connect jira}. */
   @Command(name = "jira", description = "Generate the secret of a Jira webhook.")
-  static final class Jira extends ConnectSecretCommand {
-    Jira() {
+  public static class Jira extends ConnectSecretCommand {
+    protected Jira() {
       super(
           "jira",
           """
@@ -161,7 +173,6 @@ abstract class ConnectSecretCommand extends InstallationCommand {
             Secret   {secret}
             Events   issue created, updated and deleted; comment created
             Leave "Exclude body" off.
-          'hookline import jira --org {org}' reads the history (docs/connect/import.md).
           """);
     }
   }
@@ -220,16 +231,18 @@ abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
-  @Command(name = "git", description = "Generate the secret that signs 'hookline import git'.")
-  static final class Git extends ConnectSecretCommand {
-    Git() {
+  /** {@code hookline connect gitea}. */
+  @Command(name = "gitea", description = "Generate the secret of a Gitea or Forgejo webhook.")
+  public static class Gitea extends ConnectSecretCommand {
+    protected Gitea() {
       super(
-          "git",
+          "gitea",
           """
-          Import a clone: hookline import git DIR --org {org}
-          In a CI job (docs/connect/import.md#import-a-clone):
-            export HOOKLINE_GIT_SECRET={secret}
-            hookline import git . --org {org} --branch main --gateway {url}
+          In your organisation at Gitea or Forgejo, open Settings > Webhooks > Add Webhook > Gitea.
+            URL      {url}/webhooks/gitea/{org}
+            Secret   {secret}
+            Trigger  All Events
+          For a private address, add the host to ALLOWED_HOST_LIST under [webhook] in app.ini.
           """);
     }
   }

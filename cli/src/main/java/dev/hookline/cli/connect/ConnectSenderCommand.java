@@ -16,7 +16,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Option;
 
 /** Connects a sender that may issue its secrets itself, such as Stripe. */
-public class ConnectSenderCommand extends ConnectSecretCommand {
+class ConnectSenderCommand extends ConnectSecretCommand {
 
   static final String INSTRUCTIONS =
       """
@@ -56,7 +56,7 @@ public class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   /** Adds Standard Webhooks and each shipped description. The help only names them. */
-  public static void addAll(CommandLine connect, CliContext context) {
+  static void addAll(CommandLine connect, CliContext context) {
     Map<String, Help> described = connect.getHelp().subcommands();
     connect.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> help.commandList(described));
     List<String> names = new ArrayList<>();
@@ -93,7 +93,7 @@ public class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   @Override
-  String instructions() {
+  protected String instructions() {
     if (hasSecret()) {
       return "The webhook must send to {url}/webhooks/{source}/{org}";
     }

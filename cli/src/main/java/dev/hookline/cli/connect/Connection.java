@@ -40,7 +40,7 @@ import java.util.UUID;
  *
  * @param local whether the installation reads the store itself; otherwise the user copies the file
  */
-record Connection(
+public record Connection(
     ConnectionStore.Key key,
     ConnectionStore store,
     Installation installation,
@@ -97,7 +97,7 @@ record Connection(
   }
 
   /** Returns the stored secrets; empty before the first run. */
-  List<Secret> secrets() {
+  public List<Secret> secrets() {
     return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
   }
 
@@ -112,7 +112,7 @@ record Connection(
   }
 
   /** Stores the connection, with its further sections. A previous secret keeps its expiry. */
-  void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
+  public void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
     List<String> values = secrets.stream().map(Secret::reveal).toList();
     Optional<ConnectionStore.Webhook> stored = store.webhook(key);
     String revision =
@@ -135,7 +135,7 @@ record Connection(
    *
    * @return whether the gateway has them
    */
-  boolean activate() throws InterruptedException {
+  public boolean activate() throws InterruptedException {
     ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
     List<String> names =
         webhook.secrets().stream().map(secret -> ConnectedSecrets.nameOf(webhook, secret)).toList();
@@ -171,7 +171,7 @@ record Connection(
   }
 
   /** Prints the address of the organisation's web page, if the installation has one. */
-  void printPage() {
+  public void printPage() {
     installation
         .console()
         .ifPresent(page -> terminal.print("Your numbers: " + pageOf(page, key.org())));
@@ -182,7 +182,7 @@ record Connection(
   }
 
   /** Reads JSON from one of the installation's servers; a missing node if that fails. */
-  static JsonNode get(URI server, String path) {
+  public static JsonNode get(URI server, String path) {
     try {
       return new ObjectMapper().readTree(Http.get(server.resolve(path), REQUEST_TIMEOUT).body());
     } catch (IOException e) {

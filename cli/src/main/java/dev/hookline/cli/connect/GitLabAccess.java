@@ -26,14 +26,9 @@ record GitLabAccess(CliContext context, Connection connection) {
       throw HooklineException.error(
           e.getMessage() + "; check HOOKLINE_GITLAB_URL, HOOKLINE_GITLAB_GROUP and the token", e);
     }
-    Terminal terminal = connection.terminal();
     if (access.isEmpty()) {
-      terminal.print(
-          "For history and missed deliveries, set HOOKLINE_GITLAB_TOKEN (scope read_api) and run this again.");
       return object();
     }
-    terminal.print(
-        "The worker imports the history. With a public address, it also recovers missed deliveries.");
     ApiConfig.GitLab gitlab = access.get();
     String token = gitlab.token().orElseThrow().reveal();
     return object(

@@ -10,14 +10,12 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.json.FieldReader;
-import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,24 +23,26 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An installation that commands can import into, with a fake GitHub. */
-abstract class ImportingInstallation extends AuditedLog {
-  final FakeHistoryServer api = new FakeHistoryServer(Instant.now());
+/** An installation for commands, whose gateway stores each event at once. */
+public abstract class ImportingInstallation extends AuditedLog {
+  protected final Map<String, String> environment = new HashMap<>();
 
-  @TempDir Path home;
-  HttpServer gateway;
-  Installation installation;
+  @TempDir protected Path home;
+  protected HttpServer gateway;
+  protected Installation installation;
 
   @BeforeEach
-  void install() throws IOException {
+  protected void install() throws IOException {
     gateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     gateway.createContext("/", this::store);
     gateway.start();
@@ -74,9 +74,8 @@ abstract class ImportingInstallation extends AuditedLog {
   }
 
   @AfterEach
-  void stop() {
+  protected void stop() {
     gateway.stop(0);
-    api.close();
   }
 
   /** Does the part of the gateway and the job. */
@@ -101,19 +100,33 @@ abstract class ImportingInstallation extends AuditedLog {
     }
   }
 
-  List<String> lines(String sql) {
+  protected List<String> lines(String sql) {
     return installation.requireWriter().text(sql, "TSV").lines().toList();
   }
 
-  String hookline(String... arguments) {
-    Map<String, String> environment =
-        Map.of(
-            "HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString(),
-            "HOOKLINE_GITHUB_URL", api.url().toString(),
-            "HOOKLINE_GITHUB_TOKEN", FakeApiServer.TOKEN);
+  protected String hookline(String... arguments) {
+    environment.put("HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString());
     CommandRun run = CommandRun.of(home, environment, arguments);
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     return run.out();
+  }
+
+  /** Erases Abbott, the author of the events of {@link AuditedLog}. */
+  protected void erase() {
+    hookline("erase", "abbott", "--yes");
+    assertThat(tablesWithTheName()).isEmpty();
+  }
+
+  /** Searches every column of every table. */
+  protected List<String> tablesWithTheName() {
+    return lines(
+        lines(
+                "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine NOT LIKE '%View'")
+            .stream()
+            .map(
+                "SELECT DISTINCT '%1$s' FROM %1$s WHERE toString(tuple(*)) ILIKE '%%abbott%%'"
+                    ::formatted)
+            .collect(Collectors.joining(" UNION ALL ")));
   }
 
   RecoveryResult recover(Runnable restore, Consumer<String> output) throws InterruptedException {

@@ -238,36 +238,6 @@ class ConnectCommandTest {
   }
 
   @Test
-  void giteaKeepsItsTokenAndSendsItToNoOtherServer() throws IOException {
-    api.fault =
-        request -> {
-          request.result("{}");
-          return true;
-        };
-    assertThat(connect("gitea", "acme").out()).contains("only 5 commits", "/webhooks/gitea/acme");
-    Map<String, String> environment =
-        Map.of(
-            "HOOKLINE_ADMIN",
-            NOWHERE,
-            "HOOKLINE_INSTALLATION",
-            Installations.FILE.toString(),
-            "HOOKLINE_GITEA_TOKEN",
-            FakeApiServer.TOKEN);
-    CommandRun first =
-        CommandRun.of(
-            home, environment, "connect", "gitea", "acme", "--server", api.url().toString());
-
-    assertThat(connect("gitea", "acme")).isEqualTo(first);
-    assertThat(connect("gitea", "acme", "--server", NOWHERE).err())
-        .contains("needs an address and a token");
-    assertThat(
-            store()
-                .read(new ConnectionStore.Key("acme", "gitea"), "api", ApiConfig.Gitea.class)
-                .map(ApiConfig.Gitea::url))
-        .hasValue(api.url());
-  }
-
-  @Test
   void theLinkToTheNumbersNamesTheOrganisation() {
     for (String console : List.of(NOWHERE, NOWHERE + "/")) {
       assertThat(Connection.pageOf(URI.create(console), "new")).isEqualTo(NOWHERE + "/?org=new");

@@ -2,6 +2,7 @@ package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
+import dev.hookline.metrics.cli.connect.ConnectWithImport;
 import java.util.List;
 import java.util.Map;
 
@@ -11,7 +12,7 @@ public final class MetricsCliPlugin implements CliPlugin {
   public Map<CommandGroup, List<Class<?>>> commands() {
     return Map.of(
         CommandGroup.INGEST,
-        List.of(CatalogCommand.class),
+        List.of(ImportCommand.class, CatalogCommand.class),
         CommandGroup.ASK,
         List.of(
             FindingsCommand.class,
@@ -20,5 +21,10 @@ public final class MetricsCliPlugin implements CliPlugin {
             ExplainCommand.class,
             ReportCommand.class,
             McpCommand.class));
+  }
+
+  @Override
+  public List<Class<?>> connectCommands() {
+    return ConnectWithImport.COMMANDS;
   }
 }

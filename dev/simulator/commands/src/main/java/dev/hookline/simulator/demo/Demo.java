@@ -8,7 +8,7 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.ImportCommand;
+import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -215,7 +215,7 @@ public final class Demo {
   private DemoWorkload workload(Installation installation) throws InterruptedException {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {
       if (log.lag().records() > 0) { // as after an interrupted run
-        ImportCommand.awaitJob(installation, terminal);
+        StoredEventsWait.run(installation, terminal);
       }
     }
     Map<String, String> secrets = new HashMap<>();

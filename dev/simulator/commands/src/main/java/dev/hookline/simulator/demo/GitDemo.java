@@ -7,8 +7,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
-import dev.hookline.cli.command.ImportCommand;
-import dev.hookline.cli.command.ImportGitCommand;
+import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
@@ -18,6 +17,7 @@ import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.TimeRange;
+import dev.hookline.metrics.cli.ImportGitCommand;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
@@ -65,7 +65,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
-    ImportCommand.awaitJob(installation, terminal);
+    StoredEventsWait.run(installation, terminal);
     try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the worker to link the commits to the tags");
       Instant now = Demo.awaitFacts(installation);

@@ -1,9 +1,10 @@
-package dev.hookline.cli.connect;
+package dev.hookline.metrics.cli.connect;
 
 import static dev.hookline.clients.JsonObjects.object;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.connect.Connection;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;

@@ -1,7 +1,8 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.cli.command.ImportingInstallation;
 import dev.hookline.factstore.FactStore;
 import java.nio.file.Files;
 import java.nio.file.Path;

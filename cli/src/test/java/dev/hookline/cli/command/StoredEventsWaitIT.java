@@ -20,13 +20,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class ImportCommandIT {
+class StoredEventsWaitIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
 
-  /** An import would send such an event again, under another identity. */
+  /** A command would send such an event again, under another identity. */
   @Test
-  void importFailsWhileEventsWaitInTheOutbox() {
+  void failsWhileEventsWaitInTheOutbox() {
     Installation installation =
         Installations.of(Map.of("HOOKLINE_OUTBOX", STACK.postgres().endpoint()));
     byte[] body = {'{', '}'};
@@ -46,8 +46,7 @@ class ImportCommandIT {
 
     assertThatThrownBy(
             () ->
-                ImportCommand.awaitJob(
-                    installation, new Terminal(System.out, System.err, false, 0)))
+                StoredEventsWait.run(installation, new Terminal(System.out, System.err, false, 0)))
         .hasMessageContaining("accepted events still wait for Kafka");
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.Terminal;
 import dev.hookline.importer.git.GitClone;

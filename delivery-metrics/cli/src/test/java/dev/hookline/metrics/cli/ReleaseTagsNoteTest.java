@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

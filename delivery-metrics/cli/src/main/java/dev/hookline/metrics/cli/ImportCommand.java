@@ -1,15 +1,18 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
 
 import static dev.hookline.clients.JsonObjects.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ApiOptions;
+import dev.hookline.cli.command.FactsWait;
+import dev.hookline.cli.command.JsonCommand;
+import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.importer.ImportPlan;
@@ -19,22 +22,18 @@ import dev.hookline.importer.gitlab.GitLabImport;
 import dev.hookline.importer.jira.JiraApi;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.maintenance.erasure.Erasures;
-import dev.hookline.outbox.Outbox;
-import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,8 +50,6 @@ import picocli.CommandLine.Parameters;
     },
     subcommands = ImportGitCommand.class)
 public final class ImportCommand extends JsonCommand {
-  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
-
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", arity = "0..1", description = "github, gitlab or jira.")
@@ -90,7 +87,7 @@ public final class ImportCommand extends JsonCommand {
     Installation installation = loadInstallation();
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
-    awaitJob(installation, terminal);
+    StoredEventsWait.run(installation, terminal);
     // Secrets print as a mask, so a new token continues the same import.
     String identity =
         List.of(installation.clickhouse(), config, org, source, names, since).toString();
@@ -141,33 +138,10 @@ public final class ImportCommand extends JsonCommand {
     }
     try (Erasures erasures = installation.erasures()) {
       if (!erasures.isEmpty()) {
-        awaitJob(installation, terminal);
+        StoredEventsWait.run(installation, terminal);
         try (Progress progress = terminal.progress("erase")) {
           erasures.sweepNew(progress::setStep);
         }
-      }
-    }
-  }
-
-  /** Waits until every accepted event is a row. Otherwise the import would send it again. */
-  public static void awaitJob(Installation installation, Terminal terminal)
-      throws InterruptedException {
-    if (installation.outbox().url().isPresent()) {
-      try (OutboxDatabase database = new OutboxDatabase(installation.outbox())) {
-        if (new Outbox(database).hasEvents()) {
-          throw HooklineException.error(
-              "accepted events still wait for Kafka; try again when 'hookline outbox list --to webhook-events' is empty");
-        }
-      }
-    }
-    try (Progress progress = terminal.progress("import")) {
-      Optional<String> behind =
-          JobBarrier.of(
-                  installation.connections(), CATCH_UP_TIMEOUT, Sleeper.SYSTEM, progress::setStep)
-              .await();
-      if (behind.isPresent()) {
-        throw HooklineException.error(
-            "the job is behind, " + behind.get() + "; run 'hookline status'");
       }
     }
   }

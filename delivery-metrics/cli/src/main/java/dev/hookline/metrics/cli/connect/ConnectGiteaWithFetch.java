@@ -1,14 +1,15 @@
-package dev.hookline.cli.connect;
+package dev.hookline.metrics.cli.connect;
 
 import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.connect.ConnectSecretCommand;
+import dev.hookline.cli.connect.Connection;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.importer.gitea.GiteaApi;
-import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.ApiException;
 import java.net.URI;
@@ -16,9 +17,9 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline connect gitea}. */
-@Command(name = "gitea", description = "Generate the secret of a Gitea or Forgejo webhook.")
-final class ConnectGiteaCommand extends ConnectSecretCommand {
+/** {@code hookline connect gitea}, with a token for the commits that a push leaves out. */
+@Command(name = "gitea")
+final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   private static final String TOKEN_VARIABLE = "HOOKLINE_GITEA_TOKEN";
 
   @Option(
@@ -27,24 +28,17 @@ final class ConnectGiteaCommand extends ConnectSecretCommand {
           "Gitea's address. With a token in HOOKLINE_GITEA_TOKEN, the worker fetches the commits that a push leaves out.")
   private Optional<URI> server = Optional.empty();
 
-  ConnectGiteaCommand() {
-    super(
-        GiteaProvider.NAME,
-        """
-        In your organisation at Gitea or Forgejo, open Settings > Webhooks > Add Webhook > Gitea.
-          URL      {url}/webhooks/gitea/{org}
-          Secret   {secret}
-          Trigger  All Events
-        For a private address, add the host to ALLOWED_HOST_LIST under [webhook] in app.ini.
-        Gitea has no deployments. Name releases, tags or a workflow in the catalog (docs/connect/gitea.md).
-        """);
+  @Override
+  protected String instructions() {
+    return super.instructions()
+        + "Gitea has no deployments. Name releases, tags or a workflow in the catalog (docs/connect/gitea.md).";
   }
 
   /**
    * A second run keeps the stored server and token. The stored token never goes to another server.
    */
   @Override
-  ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(Connection connection) {
     Optional<Secret> givenToken =
         Optional.ofNullable(context.environment().get(TOKEN_VARIABLE))
             .filter(text -> !text.isBlank())

@@ -1,0 +1,83 @@
+package dev.hookline.metrics.cli.connect;
+
+import dev.hookline.cli.connect.ConnectGitHubCommand;
+import dev.hookline.cli.connect.ConnectSecretCommand;
+import dev.hookline.cli.connect.Connection;
+import dev.hookline.config.Secret;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import picocli.CommandLine.Command;
+
+/** The subcommands of {@code connect} for the sources whose history can be imported. */
+public final class ConnectWithImport {
+  /** All of these subcommands. */
+  public static final List<Class<?>> COMMANDS =
+      List.of(GitHub.class, GitLab.class, ConnectGiteaWithFetch.class, Jira.class, Git.class);
+
+  private ConnectWithImport() {}
+
+  @Command(
+      name = "github",
+      description = "Create a GitHub App, and import the history.",
+      footer = {
+        "",
+        "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",
+        "Exit code 1 if a step is still missing; run it again to continue."
+      })
+  static final class GitHub extends ConnectGitHubCommand {
+    @Override
+    protected OptionalInt connectWithToken(
+        Connection connection, URI api, String owner, Secret token, Duration timeout)
+        throws InterruptedException {
+      return OptionalInt.of(new TokenSetup(connection, api, owner).run(token, timeout));
+    }
+
+    @Override
+    protected String missingAddressAdvice() {
+      return super.missingAddressAdvice()
+          + "Without a public address, set HOOKLINE_GITHUB_TOKEN and run it again: Hookline then imports every hour.";
+    }
+
+    @Override
+    protected String workerNote() {
+      return "The worker imports the history, and requests missed deliveries.";
+    }
+  }
+
+  @Command(
+      name = "gitlab",
+      footer = "%nWith HOOKLINE_GITLAB_TOKEN, it also imports and reconciles.")
+  static final class GitLab extends ConnectSecretCommand.GitLab {
+    @Override
+    protected String workerNote(boolean hasToken) {
+      return hasToken
+          ? "The worker imports the history. With a public address, it also recovers missed deliveries."
+          : "For history and missed deliveries, set HOOKLINE_GITLAB_TOKEN (scope read_api) and run this again.";
+    }
+  }
+
+  @Command(name = "jira")
+  static final class Jira extends ConnectSecretCommand.Jira {
+    @Override
+    protected String instructions() {
+      return super.instructions()
+          + "'hookline import jira --org {org}' reads the history (docs/connect/import.md).";
+    }
+  }
+
+  @Command(name = "git", description = "Generate the secret that signs 'hookline import git'.")
+  static final class Git extends ConnectSecretCommand {
+    Git() {
+      super(
+          "git",
+          """
+          Import a clone: hookline import git DIR --org {org}
+          In a CI job (docs/connect/import.md#import-a-clone):
+            export HOOKLINE_GIT_SECRET={secret}
+            hookline import git . --org {org} --branch main --gateway {url}
+          """);
+    }
+  }
+}

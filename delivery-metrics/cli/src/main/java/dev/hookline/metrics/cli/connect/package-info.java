@@ -1,0 +1,5 @@
+/** Extends {@code hookline connect} by the import of history. */
+@NullMarked
+package dev.hookline.metrics.cli.connect;
+
+import org.jspecify.annotations.NullMarked;
