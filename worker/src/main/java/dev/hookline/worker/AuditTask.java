@@ -1,12 +1,13 @@
 package dev.hookline.worker;
 
+import dev.hookline.audit.AuditCheck;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.ContinuousAudit;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.factstore.FactStore;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,14 +26,14 @@ final class AuditTask implements PeriodicTask {
   private static final Duration MAX_SILENT_OUTAGE = Duration.ofMinutes(5);
 
   private final WorkerConfig config;
-  private final FactStore facts;
+  private final Optional<AuditCheck> check;
   private @Nullable ContinuousAudit audit;
   private long lastSuccessNanos = System.nanoTime();
   private String error = "";
 
-  AuditTask(WorkerConfig config, FactStore facts) {
+  AuditTask(WorkerConfig config, Optional<AuditCheck> check) {
     this.config = config;
-    this.facts = facts;
+    this.check = check;
   }
 
   @Override
@@ -53,7 +54,7 @@ final class AuditTask implements PeriodicTask {
   private ContinuousAudit open() {
     Connections connections =
         new Connections(config.kafka(), new FlinkClient(config.flink()), config.requireWriter());
-    return new ContinuousAudit(connections, facts, config.audit().interval());
+    return new ContinuousAudit(connections, check, config.audit().interval());
   }
 
   private static void logFailure(AuditReport report) {

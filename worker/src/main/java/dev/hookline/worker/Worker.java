@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.factstore.SampledFactCheck;
 import dev.hookline.findings.FindingScheduler;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.DestinationQueue;
@@ -86,7 +87,10 @@ public final class Worker implements AutoCloseable {
           "typed-tables",
           () -> new TypedTablesTask(config.requireWriter()),
           TypedTablesTask.INTERVAL);
-      start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
+      start(
+          "audit",
+          () -> new AuditTask(config, facts.map(SampledFactCheck::new)),
+          AuditTask.POLL_INTERVAL);
       start("erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL);
     } else {
       reportOff("facts", "clickhouse.writerPassword is not set");

@@ -110,7 +110,7 @@ abstract class DataLossInjector implements FaultInjector {
       replace();
       return new Recovery(
               stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)
-          .run(this::restore, milestone -> {});
+          .run(this::restore, milestone -> {}, events -> {});
     } catch (RuntimeException e) {
       throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);
     }

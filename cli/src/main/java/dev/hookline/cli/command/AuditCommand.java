@@ -54,14 +54,15 @@ public final class AuditCommand extends JsonCommand {
         Optional.ofNullable(since).map(text -> parseSince(text, Instant.now()));
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
+    AuditPrinter printer = new AuditPrinter(terminal::print);
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
       report =
           new Audit(installation.connections(), from, Duration.ofSeconds(wait), progress::setStep)
-              .run();
+              .run(printer::printEvents);
     }
     AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
-    AuditText.of(report).forEach(terminal::print);
+    printer.print(report);
     terminal.result(report.toJson());
     return switch (report.verdict()) {
       case PASSED -> ExitCode.OK;

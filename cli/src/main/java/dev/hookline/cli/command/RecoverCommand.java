@@ -85,6 +85,7 @@ public final class RecoverCommand extends JsonCommand {
     // The recovery fills the typed tables that exist. A restore would create one on one replica
     // only.
     installation.applyOwnTables(line -> {});
+    AuditPrinter audit = new AuditPrinter(terminal::print);
     RecoveryResult result;
     boolean hasAllTables;
     try (Progress progress = terminal.progress("recover");
@@ -104,7 +105,7 @@ public final class RecoverCommand extends JsonCommand {
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
                   progress::setStep)
-              .run(restore, terminal::print);
+              .run(restore, terminal::print, audit::printEvents);
       new OwnTables(installation.requireWriter(), terminal::log).refresh();
       hasAllTables = installation.applyOwnTables(terminal::log);
     } catch (HooklineException e) {
@@ -112,6 +113,7 @@ public final class RecoverCommand extends JsonCommand {
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
           e);
     }
+    audit.print(result.audit());
     report(terminal, backup, result);
     return exitCode(result, hasAllTables);
   }
@@ -177,7 +179,6 @@ public final class RecoverCommand extends JsonCommand {
   }
 
   private static void report(Terminal terminal, Optional<Backup> backup, RecoveryResult result) {
-    AuditText.of(result.audit()).forEach(terminal::print);
     terminal.print(
         "recomputed from %d events; removed %d duplicate rows"
             .formatted(

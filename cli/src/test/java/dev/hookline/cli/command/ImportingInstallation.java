@@ -138,7 +138,7 @@ public abstract class ImportingInstallation extends AuditedLog {
               new JobWithNothingToWrite(),
               TIMEOUT,
               output)
-          .run(restore, output);
+          .run(restore, output, events -> {});
     }
   }
 

@@ -29,7 +29,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Compares Kafka with ClickHouse. The audit takes the topic's current offset ranges, reads their
  * records and waits until the job has processed them. Then it recounts the aggregates and compares
- * the rows with the records. It also compares the stored facts with recomputed facts.
+ * the rows with the records. Last comes the application's {@link AuditCheck}, if there is one.
  */
 public final class Audit {
 
@@ -60,7 +60,11 @@ public final class Audit {
 
   private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
+  /** The report on the events, and the time on ClickHouse's clock when the job had settled. */
+  private record EventsResult(AuditReport report, Instant settledAt) {}
+
   private final Connections connections;
+  private final Optional<AuditCheck> check;
   private final Optional<Instant> since;
   private final ClickHouseClient clickHouse;
   private final Duration timeout;
@@ -73,7 +77,7 @@ public final class Audit {
    * @param connections what to audit; a read-only ClickHouse user is enough
    * @param since limits the audit to records from this time on, and to the aggregates that these
    *     records changed; empty for a full audit
-   * @param timeout how long all waits for the job and for the worker may take together
+   * @param timeout how long all waits for the job and for the application may take together
    * @param progress receives the current step, from two threads
    */
   public Audit(
@@ -81,16 +85,18 @@ public final class Audit {
       Optional<Instant> since,
       Duration timeout,
       Consumer<String> progress) {
-    this(connections, since, timeout, Sleeper.SYSTEM, progress);
+    this(connections, AuditCheck.load(), since, timeout, Sleeper.SYSTEM, progress);
   }
 
   Audit(
       Connections connections,
+      Optional<AuditCheck> check,
       Optional<Instant> since,
       Duration timeout,
       Sleeper sleeper,
       Consumer<String> progress) {
     this.connections = connections;
+    this.check = check;
     this.since = since;
     this.clickHouse = connections.clickHouse();
     this.timeout = timeout;
@@ -98,34 +104,64 @@ public final class Audit {
     this.progress = progress;
   }
 
+  /** Like {@link #run(Consumer)}, for a caller that needs only the final report. */
+  public AuditReport run() throws InterruptedException {
+    return run(events -> {});
+  }
+
   /**
    * Runs the audit. It may be called again.
    *
+   * @param beforeCheck receives the report on the events before the audit waits for the
+   *     application. It is not called without an application, or if the job has not settled.
    * @return a report whose {@code settled} is false after the timeout
    * @throws HooklineException with exit code 2 when Kafka or ClickHouse does not respond
    */
-  public AuditReport run() throws InterruptedException {
-    Instant startedAt = Instant.now();
-    try (WebhookLog log = new WebhookLog(connections.kafka())) {
-      OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
-      try (AuditComparison comparison = new AuditComparison(offsets)) {
-        return readAndCompare(log, offsets, startedAt, comparison);
+  public AuditReport run(Consumer<AuditReport> beforeCheck) throws InterruptedException {
+    try {
+      WaitBudget waits = new WaitBudget(timeout, sleeper);
+      EventsResult events = auditEvents(waits);
+      if (check.isEmpty()) {
+        return events.report();
       }
+      if (!events.report().settled()) {
+        return events.report().with(check.get().skipped(), List.of());
+      }
+      beforeCheck.accept(events.report());
+      AuditCheck.Result result =
+          check
+              .get()
+              .run(new AuditCheck.Request(clickHouse, events.settledAt(), waits, 0, progress));
+      return events.report().with(result, timedOut(result.unsettled(), "final"));
     } catch (HooklineException e) {
       // a rejected query says nothing about the events, so the exit code must not be 1
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
-  private AuditReport readAndCompare(
-      WebhookLog log, OffsetRanges offsets, Instant startedAt, AuditComparison comparison)
+  private EventsResult auditEvents(WaitBudget waits) throws InterruptedException {
+    Instant startedAt = Instant.now();
+    try (WebhookLog log = new WebhookLog(connections.kafka())) {
+      OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
+      try (AuditComparison comparison = new AuditComparison(offsets)) {
+        return readAndCompare(log, offsets, startedAt, comparison, waits);
+      }
+    }
+  }
+
+  private EventsResult readAndCompare(
+      WebhookLog log,
+      OffsetRanges offsets,
+      Instant startedAt,
+      AuditComparison comparison,
+      WaitBudget waits)
       throws InterruptedException {
     // A thread reads the topic. Meanwhile the job settles and ClickHouse recounts.
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
       Future<AuditComparison> records =
           reader.submit(() -> readRecords(offsets, comparison), comparison);
-      return settleAndCompare(log, offsets, startedAt, records);
+      return settleAndCompare(log, offsets, startedAt, records, waits);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof HooklineException known
           ? known
@@ -145,8 +181,12 @@ public final class Audit {
     }
   }
 
-  private AuditReport settleAndCompare(
-      WebhookLog log, OffsetRanges offsets, Instant startedAt, Future<AuditComparison> records)
+  private EventsResult settleAndCompare(
+      WebhookLog log,
+      OffsetRanges offsets,
+      Instant startedAt,
+      Future<AuditComparison> records,
+      WaitBudget waits)
       throws InterruptedException, ExecutionException {
     AuditQueries queries = new AuditQueries(offsets, since.isPresent());
     JobWaiter waiter =
@@ -156,10 +196,8 @@ public final class Audit {
             sleeper,
             FIRING_AND_FLUSH,
             progress);
-    WaitBudget waits = new WaitBudget(timeout, sleeper);
-    boolean settled = waits.spend(remaining -> waiter.await(offsets, remaining));
-    FactComparison factComparison = new FactComparison(clickHouse, waits, sleeper, progress);
-    Instant settledAt = factComparison.now();
+    boolean settled = waits.spend((remaining, clock) -> waiter.await(offsets, remaining));
+    Instant settledAt = now(clickHouse);
     Recounts recounts = new Recounts(clickHouse, () -> hasGrown(log, offsets), progress);
     progress.accept(RECOUNTING);
     AuditQueries hourly = since.isPresent() ? nearChangedHours(clickHouse, queries) : queries;
@@ -174,14 +212,12 @@ public final class Audit {
         // The newest objects do not have their events yet.
         unsettled =
             waits.spend(
-                remaining -> JobBarrier.of(connections, remaining, sleeper, progress).await());
+                (remaining, clock) ->
+                    JobBarrier.of(connections, remaining, clock, progress).await());
       }
       progress.accept("comparing the objects");
       objects = compared.compare();
     }
-
-    FactComparison.Result facts =
-        unsettled.isEmpty() ? factComparison.run(settledAt) : FactComparison.Result.NONE;
 
     AuditComparison comparison = records.get();
     progress.accept("comparing rows");
@@ -190,36 +226,48 @@ public final class Audit {
     List<AuditReport.Example> physicalDuplicates =
         findings.physicalDuplicates() == 0 ? List.of() : physicalDuplicates(queries);
 
-    List<AuditReport.Example> examples = new ArrayList<>();
-    unsettled.ifPresent(
-        reason -> examples.addAll(timedOut(reason, "all other counts are preliminary")));
-    facts
-        .unsettled()
-        .ifPresent(reason -> examples.addAll(timedOut(reason, "all other counts are final")));
+    List<AuditReport.Example> examples = new ArrayList<>(timedOut(unsettled, "preliminary"));
     if (findings.accepted() == 0) {
       examples.add(nothingCompared());
     }
     examples.addAll(comparison.examples());
     examples.addAll(physicalDuplicates);
-    examples.addAll(Examples.of(hours, view, objects, facts));
-    return new AuditReport(
-        unsettled.isEmpty() && facts.unsettled().isEmpty(),
-        since,
-        offsets,
-        coverage(startedAt, offsets),
-        findings,
-        hours.summary(),
-        view.summary(),
-        AuditReport.Objects.of(objects),
-        facts.facts(),
-        examples);
+    examples.addAll(Examples.of(hours, view, objects));
+    AuditReport report =
+        new AuditReport(
+            unsettled.isEmpty(),
+            since,
+            offsets,
+            coverage(startedAt, offsets),
+            findings,
+            hours.summary(),
+            view.summary(),
+            AuditReport.Objects.of(objects),
+            Optional.empty(),
+            examples);
+    return new EventsResult(report, settledAt);
   }
 
-  private List<AuditReport.Example> timedOut(String reason, String otherCounts) {
+  /** Explains a timeout, if there is one, and says whether the counts are final or preliminary. */
+  private List<AuditReport.Example> timedOut(Optional<String> reason, String counts) {
+    if (reason.isEmpty()) {
+      return List.of();
+    }
+    String consequence =
+        check
+            .map(
+                present ->
+                    "the " + present.skipped().subject() + " were not checked, and all other")
+            .orElse("all");
     return List.of(
         new AuditReport.Example(
-            "settled", "no, all waits together exceeded " + timeout.toSeconds() + " s, " + reason),
-        new AuditReport.Example("settled", "the facts were not checked, and " + otherCounts));
+            "settled",
+            "no, all waits together exceeded " + timeout.toSeconds() + " s, " + reason.get()),
+        new AuditReport.Example("settled", consequence + " counts are " + counts));
+  }
+
+  static Instant now(ClickHouseClient clickHouse) {
+    return clickHouse.one(Sql.of("SELECT now64(3)"), Instant.class);
   }
 
   /** With --since, older records must be covered by earlier audits. */

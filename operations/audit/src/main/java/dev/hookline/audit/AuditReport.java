@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * What the audit found. docs/reference/audit.md defines each number.
  *
- * @param settled whether the job and the worker had finished processing the offset ranges
+ * @param settled whether the job and the application had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
  * @param coverage how far this audit extends the audited time range
@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of v_events_by_hour, which a materialized view fills
  * @param objects from the comparison of the tables of objects with the events
- * @param facts from the comparison of the facts with a fresh computation
+ * @param application from the application's check; empty without an application
  * @param examples a few examples for each failed field
  */
 public record AuditReport(
@@ -31,7 +31,7 @@ public record AuditReport(
     Aggregates aggregates,
     Views views,
     Objects objects,
-    Facts facts,
+    Optional<AuditCheck.Result> application,
     List<Example> examples) {
 
   /**
@@ -86,14 +86,6 @@ public record AuditReport(
   }
 
   /**
-   * The comparison of the facts.
-   *
-   * @param differing rows that are wrong, missing or surplus
-   * @param unverifiedScopes scopes that kept changing during the comparison
-   */
-  public record Facts(long differing, long unverifiedScopes) {}
-
-  /**
    * An example of a difference.
    *
    * @param field the JSON key of its count
@@ -117,8 +109,26 @@ public record AuditReport(
         new Aggregates(0, 0, 0),
         new Views(0, 0, 0),
         new Objects(0, 0, 0),
-        new Facts(0, 0),
+        Optional.empty(),
         List.of());
+  }
+
+  /** Returns this report with the result of the application's check, and its timeout, if any. */
+  AuditReport with(AuditCheck.Result result, List<Example> timeout) {
+    List<Example> all = new ArrayList<>(examples);
+    all.addAll(timeout);
+    result.examples().forEach(detail -> all.add(new Example(result.differing().field(), detail)));
+    return new AuditReport(
+        settled && result.unsettled().isEmpty(),
+        since,
+        offsets,
+        coverage,
+        findings,
+        aggregates,
+        views,
+        objects,
+        Optional.of(result),
+        all);
   }
 
   /** The result of the audit. */
@@ -159,7 +169,9 @@ public record AuditReport(
     addIf(failed, "aggregate_difference", aggregates.differing());
     addIf(failed, "view_difference", views.differing());
     addIf(failed, "object_difference", objects.differing());
-    addIf(failed, "fact_difference", facts.differing());
+    application
+        .map(AuditCheck.Result::differing)
+        .ifPresent(count -> addIf(failed, count.field(), count.value()));
     return failed;
   }
 
@@ -201,8 +213,11 @@ public record AuditReport(
     json.put("object_rows", objects.rows());
     json.put("object_difference", objects.differing());
     json.put("unverified_objects", objects.unverified());
-    json.put("fact_difference", facts.differing());
-    json.put("unverified_scopes", facts.unverifiedScopes());
+    application.ifPresent(
+        result -> {
+          json.put(result.differing().field(), result.differing().value());
+          json.put(result.unverified().field(), result.unverified().value());
+        });
     var list = json.putArray("examples");
     for (Example example : examples) {
       list.addObject().put("field", example.field()).put("detail", example.detail());

@@ -8,7 +8,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.factstore.FactStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +46,7 @@ public final class ContinuousAudit implements AutoCloseable {
   private record History(Instant last, boolean failed, long passed) {}
 
   private final Connections connections;
-  private final FactStore facts;
+  private final Optional<AuditCheck> check;
   private final Duration interval;
   private final int maxRecords;
   private final Sleeper sleeper;
@@ -64,16 +63,16 @@ public final class ContinuousAudit implements AutoCloseable {
    * Opens a Kafka consumer.
    *
    * @param connections with the writer's ClickHouse client
-   * @param facts the store that the worker keeps updating
+   * @param check the application's check of a sample, which must be cheap
    * @param interval from the end of one audit to the next
    */
-  public ContinuousAudit(Connections connections, FactStore facts, Duration interval) {
-    this(connections, facts, interval, MAX_RECORDS, Sleeper.SYSTEM);
+  public ContinuousAudit(Connections connections, Optional<AuditCheck> check, Duration interval) {
+    this(connections, check, interval, MAX_RECORDS, Sleeper.SYSTEM);
   }
 
   ContinuousAudit(
       Connections connections,
-      FactStore facts,
+      Optional<AuditCheck> check,
       Duration interval,
       int maxRecords,
       Sleeper sleeper) {
@@ -82,7 +81,7 @@ public final class ContinuousAudit implements AutoCloseable {
             connections.kafka(),
             connections.flink(),
             connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
-    this.facts = facts;
+    this.check = check;
     this.interval = interval;
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
@@ -123,7 +122,7 @@ public final class ContinuousAudit implements AutoCloseable {
             true,
             !position.isContinuedBy(offsets));
     AuditReport report =
-        new IncrementalAudit(connections, facts, sleeper)
+        new IncrementalAudit(connections, check, sleeper)
             .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report);

@@ -9,16 +9,11 @@ final class Examples {
 
   private Examples() {}
 
-  static List<Example> of(
-      Recounts.Hours hours,
-      Recounts.View view,
-      List<ObjectFindings> objects,
-      FactComparison.Result facts) {
+  static List<Example> of(Recounts.Hours hours, Recounts.View view, List<ObjectFindings> objects) {
     List<Example> examples = new ArrayList<>();
     examples.addAll(cells("aggregate_difference", hours.differing()));
     examples.addAll(cells("view_difference", view.differing()));
     examples.addAll(objects(objects));
-    facts.examples().forEach(detail -> examples.add(new Example("fact_difference", detail)));
     return examples;
   }
 

@@ -7,12 +7,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
-import dev.hookline.factstore.FactStore;
-import dev.hookline.factstore.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,41 +31,41 @@ final class IncrementalAudit {
           "use_skip_indexes_if_final_exact_mode", "0",
           "max_threads", "2");
 
-  private static final int MAX_SCOPES = 5;
   private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
 
   /**
-   * Proving a difference takes three waits, and the worker publishes its progress within 14
-   * seconds. The timeout is no longer, because after a restore it delays the report of lost events.
+   * A check may wait several times for the application. The timeout is no longer, because after a
+   * restore it delays the report of lost events.
    */
-  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(45);
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 
   private final Connections connections;
   private final ClickHouseClient clickHouse;
-  private final FactStore store;
+  private final Optional<AuditCheck> check;
   private final Sleeper sleeper;
 
   /** The ClickHouse client must have {@link #SETTINGS}. */
-  IncrementalAudit(Connections connections, FactStore store, Sleeper sleeper) {
+  IncrementalAudit(Connections connections, Optional<AuditCheck> check, Sleeper sleeper) {
     this.connections = connections;
     this.clickHouse = connections.clickHouse();
-    this.store = store;
+    this.check = check;
     this.sleeper = sleeper;
   }
 
   /**
    * Audits offsets that the job has committed. Without a record it queries nothing.
    *
-   * @param rotation a round-robin counter that selects the scopes whose facts are compared
+   * @param rotation see {@link AuditCheck.Request}
    * @throws HooklineException if the job does not settle
    */
   AuditReport run(
       WebhookLog log, OffsetRanges offsets, AuditReport.Coverage coverage, long rotation)
       throws InterruptedException {
     if (offsets.size() == 0) {
-      return AuditReport.empty(offsets, coverage);
+      AuditReport empty = AuditReport.empty(offsets, coverage);
+      return check.map(present -> empty.with(present.skipped(), List.of())).orElse(empty);
     }
-    FactComparison.Result facts = settleAndCompareFacts(log, offsets, rotation);
+    Optional<AuditCheck.Result> application = settleAndCheck(log, offsets, rotation);
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
     // A later record may be counted in an hourly aggregate before its row is inserted.
     Recounts recounts = new Recounts(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
@@ -87,35 +84,29 @@ final class IncrementalAudit {
       findings = comparison.findings();
       examples = new ArrayList<>(comparison.examples());
     }
-    examples.addAll(Examples.of(hours, view, objects, facts));
-    return new AuditReport(
-        true,
-        Optional.empty(),
-        offsets,
-        coverage,
-        findings,
-        hours.summary(),
-        view.summary(),
-        AuditReport.Objects.of(objects),
-        facts.facts(),
-        examples);
+    examples.addAll(Examples.of(hours, view, objects));
+    AuditReport events =
+        new AuditReport(
+            true,
+            Optional.empty(),
+            offsets,
+            coverage,
+            findings,
+            hours.summary(),
+            view.summary(),
+            AuditReport.Objects.of(objects),
+            Optional.empty(),
+            examples);
+    return application.map(result -> events.with(result, List.of())).orElse(events);
   }
 
-  private FactComparison.Result settleAndCompareFacts(
+  private Optional<AuditCheck.Result> settleAndCheck(
       WebhookLog log, OffsetRanges offsets, long rotation) throws InterruptedException {
     // Fails at once if there is no job to wait for.
     if (connections.flink().checkpoints().value().isEmpty()) {
       throw HooklineException.error("Flink does not report the job's checkpoints");
     }
-    List<Scope> scopes = selectScopes(rotation);
-    FactComparison comparison =
-        new FactComparison(
-            clickHouse,
-            selected -> store.differences(scopes.stream().filter(selected).toList()),
-            new WaitBudget(FACTS_TIMEOUT, sleeper),
-            sleeper,
-            step -> {});
-    Instant startedAt = comparison.now();
+    Instant startedAt = Audit.now(clickHouse);
     JobWaiter waiter =
         new JobWaiter(
             JobProgress.of(log, connections.flink()),
@@ -126,21 +117,13 @@ final class IncrementalAudit {
     if (!waiter.await(offsets, JOB_TIMEOUT)) {
       throw HooklineException.error(waiter.reason());
     }
-    FactComparison.Result result =
-        scopes.isEmpty() ? FactComparison.Result.NONE : comparison.run(startedAt);
-    // Stale facts do not fail the audit: the status shows their age.
-    return result.unsettled().isEmpty()
-        ? result
-        : new FactComparison.Result(
-            new AuditReport.Facts(0, scopes.size()), List.of(), Optional.empty());
-  }
-
-  private List<Scope> selectScopes(long rotation) {
-    List<Scope> all = new ArrayList<>(store.smallScopes());
-    if (all.size() <= MAX_SCOPES) {
-      return all;
+    if (check.isEmpty()) {
+      return Optional.empty();
     }
-    Collections.rotate(all, -Math.floorMod(rotation * MAX_SCOPES, all.size()));
-    return all.subList(0, MAX_SCOPES);
+    WaitBudget waits = new WaitBudget(CHECK_TIMEOUT, sleeper);
+    return Optional.of(
+        check
+            .get()
+            .run(new AuditCheck.Request(clickHouse, startedAt, waits, rotation, step -> {})));
   }
 }

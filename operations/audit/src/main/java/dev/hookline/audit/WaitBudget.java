@@ -7,25 +7,27 @@ import java.time.Duration;
  * The deadline that all waits of one audit share. Its clock stops between the waits, because the
  * comparisons of a large installation take longer than any sensible timeout. Not thread-safe.
  */
-final class WaitBudget {
+public final class WaitBudget {
 
   /** A wait that ends after its timeout at the latest. */
-  interface Wait<T> {
-    T run(Duration timeout) throws InterruptedException;
+  public interface Wait<T> {
+    /** Waits, and sleeps only through the sleeper. */
+    T run(Duration timeout, Sleeper sleeper) throws InterruptedException;
   }
 
   private final Sleeper sleeper;
   private Duration remaining;
 
-  WaitBudget(Duration total, Sleeper sleeper) {
+  /** Creates a budget that measures the time with the sleeper. */
+  public WaitBudget(Duration total, Sleeper sleeper) {
     this.remaining = total;
     this.sleeper = sleeper;
   }
 
   /** Runs a wait with the time that the earlier waits have left. */
-  <T> T spend(Wait<T> wait) throws InterruptedException {
+  public <T> T spend(Wait<T> wait) throws InterruptedException {
     long start = sleeper.nanoTime();
-    T result = wait.run(remaining.isNegative() ? Duration.ZERO : remaining);
+    T result = wait.run(remaining.isNegative() ? Duration.ZERO : remaining, sleeper);
     remaining = remaining.minusNanos(sleeper.nanoTime() - start);
     return result;
   }

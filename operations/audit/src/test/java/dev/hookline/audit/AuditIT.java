@@ -38,16 +38,8 @@ class AuditIT extends AuditedLog {
     assertThat(report.passed()).isTrue();
     assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
         .isEqualTo(
-            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'fact_difference':0,'unverified_scopes':0,'examples':[]}"
+            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'examples':[]}"
                 .replace('\'', '"'));
-  }
-
-  @Test
-  void aSurplusFactFailsTheAudit() throws Exception {
-    run("INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)");
-    AuditReport report = audit(TIMEOUT);
-    assertThat(report.failedFields()).containsExactly("fact_difference");
-    assertThat(report.examples().get(0).detail()).contains("fact_teams: 1, of teams in acme");
   }
 
   @Test
@@ -220,7 +212,7 @@ class AuditIT extends AuditedLog {
         .extracting(AuditReport.Example::detail)
         .startsWith(
             "no, all waits together exceeded 2 s, waiting for the job to read Kafka: it is 1 record behind",
-            "the facts were not checked, and all other counts are preliminary");
+            "all counts are preliminary");
   }
 
   @Test
@@ -235,7 +227,7 @@ class AuditIT extends AuditedLog {
             new AuditReport.Aggregates(1, 2, 0),
             new AuditReport.Views(3, 0, 0),
             new AuditReport.Objects(4, 0, 5),
-            new AuditReport.Facts(0, 0),
+            Optional.empty(),
             List.of(new AuditReport.Example("lost", "it's the event at partition 0, offset 3")));
 
     assertThat(AuditLog.add(Optional.of(writer()), report)).isEmpty();

@@ -43,8 +43,6 @@ class AuditReportTest {
             "object_rows",
             "object_difference",
             "unverified_objects",
-            "fact_difference",
-            "unverified_scopes",
             "examples");
   }
 
@@ -124,7 +122,7 @@ class AuditReportTest {
         new AuditReport.Aggregates(8, 0, differing),
         views,
         new AuditReport.Objects(7, differingObjects, 2),
-        new AuditReport.Facts(0, 0),
+        Optional.empty(),
         List.of(new AuditReport.Example("lost", "x")));
   }
 }

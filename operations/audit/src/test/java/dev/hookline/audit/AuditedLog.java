@@ -18,7 +18,6 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -35,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -167,7 +167,7 @@ public abstract class AuditedLog {
 
   /** What the job would have made of the log: a came late, b and c are in a window. */
   @BeforeEach
-  void writeCorrectRows() throws Exception {
+  protected void writeCorrectRows() throws Exception {
     tables("engine = 'ReplacingMergeTree' AND total_rows > 0 AND name NOT LIKE 'schema%'")
         .forEach(table -> run("TRUNCATE TABLE " + table));
     run(
@@ -191,9 +191,6 @@ public abstract class AuditedLog {
     new StoredEvents(connections(STACK.clickHouse().httpUrl()).clickHouse())
         .read(event -> event.objects().ifPresent(objects::addObjects));
     objects.flush(sql -> writer().text(sql, "TSV"));
-    FactStore.updateAll(writer());
-    // No worker runs, so the audit must not wait for one.
-    run("INSERT INTO fact_progress (current_at) VALUES ('2100-01-01 00:00:00')");
     commit(5, 2);
   }
 
@@ -216,16 +213,33 @@ public abstract class AuditedLog {
 
   protected static AuditReport audit(Optional<Instant> since, Duration timeout)
       throws InterruptedException {
+    return audit(Optional.empty(), since, timeout, events -> {});
+  }
+
+  protected static AuditReport audit(
+      Optional<AuditCheck> check,
+      Optional<Instant> since,
+      Duration timeout,
+      Consumer<AuditReport> beforeCheck)
+      throws InterruptedException {
     Connections connections = connections(STACK.clickHouse().httpUrl());
     for (int audits = 1; ; audits++) {
       try {
-        return new Audit(connections, since, timeout, new FakeSleeper(), step -> {}).run();
+        return new Audit(connections, check, since, timeout, new FakeSleeper(), step -> {})
+            .run(beforeCheck);
       } catch (HooklineException e) {
         if (audits == MAX_AUDITS) {
           throw e;
         }
       }
     }
+  }
+
+  protected static ContinuousAudit continuousAudit(
+      ClickHouseClient client, Optional<AuditCheck> check, Duration interval, int maxRecords) {
+    Connections others = connections(STACK.clickHouse().httpUrl());
+    Connections connections = new Connections(others.kafka(), others.flink(), client);
+    return new ContinuousAudit(connections, check, interval, maxRecords, new FakeSleeper());
   }
 
   protected static URI flinkAddress() {

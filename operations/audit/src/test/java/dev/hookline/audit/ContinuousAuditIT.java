@@ -2,14 +2,12 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.net.URI;
@@ -26,8 +24,6 @@ class ContinuousAuditIT extends AuditedLog {
   private static final long SMALL_HISTORY = Long.getLong("audit.events", 50_000);
 
   private static final Duration NEVER_DUE = Duration.ofDays(1);
-
-  private final FactStore facts = new FactStore(writer());
 
   @Test
   void eachAuditStartsWhereTheLastEndedWhicheverWorkerRanIt() throws Exception {
@@ -117,8 +113,6 @@ class ContinuousAuditIT extends AuditedLog {
 
   @Test
   void otherDifferencesAreStoredWhenTheyRepeatAndKeepThePosition() throws Exception {
-    facts.update();
-    run("INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)");
     run("DELETE FROM accounts WHERE true");
     run(
         "INSERT INTO employee_metrics_hourly SELECT * REPLACE (9 AS pr_opened, 9 AS version) FROM internal_employee_windows");
@@ -131,8 +125,7 @@ class ContinuousAuditIT extends AuditedLog {
               "physical_duplicates",
               "aggregate_difference",
               "view_difference",
-              "object_difference",
-              "fact_difference");
+              "object_difference");
     }
     assertThat(AuditPosition.read(writer()).ends()).isEmpty();
     assertThat(Completeness.of(status()).title()).isEqualTo("Audit failed");
@@ -217,9 +210,7 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   private ContinuousAudit open(ClickHouseClient client, Duration interval, int maxRecords) {
-    Connections others = connections(STACK.clickHouse().httpUrl());
-    Connections connections = new Connections(others.kafka(), others.flink(), client);
-    return new ContinuousAudit(connections, facts, interval, maxRecords, new FakeSleeper());
+    return continuousAudit(client, Optional.empty(), interval, maxRecords);
   }
 
   private static Status status() {

@@ -4,7 +4,7 @@ import dev.hookline.clients.Sleeper;
 import java.time.Duration;
 
 /** A clock that advances only in {@link #sleep}. */
-final class FakeSleeper implements Sleeper {
+public final class FakeSleeper implements Sleeper {
 
   private long nanos;
 

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
  *       from the events.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
- *   <li>It rebuilds the objects, which makes the worker compute the facts, and runs a full audit.
+ *   <li>It rebuilds the objects, and runs a full audit.
  *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
  * </ol>
  *
@@ -77,9 +77,11 @@ public record Recovery(
    * @param restore runs while the job is stopped; it restores a backup, or does nothing
    * @param milestones receives a sentence when events flow again, and one when only the audit
    *     remains
+   * @param beforeCheck see {@link Audit#run(Consumer)}
    * @throws HooklineException if a step fails or times out; the job may then be stopped
    */
-  public RecoveryResult run(Runnable restore, Consumer<String> milestones)
+  public RecoveryResult run(
+      Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
@@ -128,7 +130,7 @@ public record Recovery(
     erasures.sweep(progress);
     milestones.accept(
         "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
-    AuditReport audit = audit();
+    AuditReport audit = audit(beforeCheck);
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
     RecoveryState.RECOVERED.store(writer);
@@ -162,12 +164,12 @@ public record Recovery(
         : "waiting for the job to run: " + running.reason();
   }
 
-  private AuditReport audit() throws InterruptedException {
+  private AuditReport audit(Consumer<AuditReport> beforeCheck) throws InterruptedException {
     Consumer<String> steps = step -> progress.accept("audit: " + step);
     // The server ends a query of the auditor after 10 minutes.
     Connections asWriter = new Connections(connections.kafka(), connections.flink(), writer);
     Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
-    AuditReport report = new Audit(asWriter, Optional.empty(), wait, steps).run();
+    AuditReport report = new Audit(asWriter, Optional.empty(), wait, steps).run(beforeCheck);
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);
     return report;
   }

@@ -1,13 +1,14 @@
-package dev.hookline.audit;
+package dev.hookline.factstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.audit.AuditCheck;
+import dev.hookline.audit.FakeSleeper;
+import dev.hookline.audit.WaitBudget;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactProgress;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -67,20 +68,21 @@ class FactComparisonIT {
         "INSERT INTO fact_deployments SELECT * REPLACE (%s, version + 1 AS version)"
             + " FROM (SELECT * FROM fact_deployments FINAL ORDER BY row_id %s LIMIT 1)";
     run(copy.formatted("'planted' AS url", "ASC"));
-    assertThat(compare(FactComparisonIT::onlyReportProgress).facts().differing()).isEqualTo(1);
+    assertThat(compare(FactComparisonIT::onlyReportProgress).differing().value()).isEqualTo(1);
 
     run(copy.formatted("1 AS is_deleted", "DESC"));
-    assertThat(compare(FactComparisonIT::onlyReportProgress).facts().differing()).isEqualTo(2);
+    assertThat(compare(FactComparisonIT::onlyReportProgress).differing().value()).isEqualTo(2);
 
     run(copy.formatted("42 AS row_id", "ASC"));
-    FactComparison.Result result = compare(FactComparisonIT::onlyReportProgress);
-    assertThat(result.facts()).isEqualTo(new AuditReport.Facts(3, 0));
+    AuditCheck.Result result = compare(FactComparisonIT::onlyReportProgress);
+    assertThat(result.differing().value()).isEqualTo(3);
+    assertThat(result.unverified().value()).isZero();
     assertThat(result.examples()).singleElement().asString().contains("fact_deployments: 3");
   }
 
   @Test
   void eventsThatArriveAfterEachUpdateAreNoFinding() throws Exception {
-    FactComparison.Result result =
+    AuditCheck.Result result =
         compare(
             () -> {
               FactStore.updateAll(writer);
@@ -88,7 +90,8 @@ class FactComparisonIT {
             });
 
     assertThat(result.unsettled()).isEmpty();
-    assertThat(result.facts()).isEqualTo(new AuditReport.Facts(0, 1));
+    assertThat(result.differing().value()).isZero();
+    assertThat(result.unverified().value()).isOne();
   }
 
   @Test
@@ -101,7 +104,7 @@ class FactComparisonIT {
   @Test
   void allWaitsShareOneDeadline() throws Exception {
     AtomicInteger polls = new AtomicInteger();
-    FactComparison.Result result =
+    AuditCheck.Result result =
         compare(
             () -> {
               if (polls.incrementAndGet() % 6 == 0) {
@@ -126,7 +129,7 @@ class FactComparisonIT {
     assertThat(reading.of("other").failures()).isEmpty();
   }
 
-  private static FactComparison.Result compare(Runnable worker) throws InterruptedException {
+  private static AuditCheck.Result compare(Runnable worker) throws InterruptedException {
     FakeSleeper clock = new FakeSleeper();
     Sleeper sleeper =
         new Sleeper() {
@@ -141,9 +144,9 @@ class FactComparisonIT {
             clock.sleep(duration);
           }
         };
-    FactComparison comparison =
-        new FactComparison(analyst, new WaitBudget(TIMEOUT, sleeper), sleeper, step -> {});
-    return comparison.run(comparison.now());
+    Instant now = new FactProgress(analyst).read().now();
+    return new FactCheck()
+        .run(new AuditCheck.Request(analyst, now, new WaitBudget(TIMEOUT, sleeper), 0, step -> {}));
   }
 
   /** A worker that takes the facts for correct. */

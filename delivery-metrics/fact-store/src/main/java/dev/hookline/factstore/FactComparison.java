@@ -1,14 +1,11 @@
-package dev.hookline.audit;
+package dev.hookline.factstore;
 
+import dev.hookline.audit.AuditCheck;
+import dev.hookline.audit.AuditCheck.Result;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.factstore.FactProgress;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.FactStore.Mismatch;
-import dev.hookline.factstore.Scope;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,63 +30,35 @@ import java.util.stream.Collectors;
 final class FactComparison {
 
   private static final int ROUNDS = 2;
+  private static final int MAX_EXAMPLES = 5;
 
-  /**
-   * What was found.
-   *
-   * @param unsettled why the comparison is incomplete
-   */
-  record Result(AuditReport.Facts facts, List<String> examples, Optional<String> unsettled) {
-    static final Result NONE = new Result(new AuditReport.Facts(0, 0), List.of(), Optional.empty());
-  }
-
-  private final ClickHouseClient clickHouse;
+  private final AuditCheck.Request request;
   private final Function<Predicate<Scope>, List<Mismatch>> differences;
   private final FactProgress facts;
-  private final WaitBudget waits;
-  private final Sleeper sleeper;
-  private final Consumer<String> progress;
-
-  FactComparison(
-      ClickHouseClient clickHouse, WaitBudget waits, Sleeper sleeper, Consumer<String> progress) {
-    this(
-        clickHouse,
-        selected -> FactStore.differences(clickHouse, selected),
-        waits,
-        sleeper,
-        progress);
-  }
 
   /** Compares the scopes that {@code differences} computes, as far as its argument selects them. */
   FactComparison(
-      ClickHouseClient clickHouse,
-      Function<Predicate<Scope>, List<Mismatch>> differences,
-      WaitBudget waits,
-      Sleeper sleeper,
-      Consumer<String> progress) {
-    this.clickHouse = clickHouse;
+      AuditCheck.Request request, Function<Predicate<Scope>, List<Mismatch>> differences) {
+    this.request = request;
     this.differences = differences;
-    this.facts = new FactProgress(clickHouse);
-    this.waits = waits;
-    this.sleeper = sleeper;
-    this.progress = progress;
+    this.facts = new FactProgress(request.clickHouse());
   }
 
-  /** Returns ClickHouse's time. */
-  Instant now() {
-    return facts.read().now();
+  /** Returns the result of a comparison that has left this many scopes unchecked. */
+  static Result unverified(long scopes) {
+    return result(0, scopes, List.of(), Optional.empty());
   }
 
-  /** Waits until the facts include the objects that were inserted up to this time, and compares. */
-  Result run(Instant time) throws InterruptedException {
-    Optional<Result> behind = await(time);
+  /** Waits until the facts include the objects that the request covers, and compares. */
+  Result run() throws InterruptedException {
+    Optional<Result> behind = await(request.writtenAt());
     if (behind.isPresent()) {
       return behind.get();
     }
     List<Mismatch> mismatches = List.of();
     Set<Scope> rewritten = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
-      progress.accept("computing the facts again");
+      request.progress().accept("computing the facts again");
       Predicate<Scope> selected = round == 0 ? scope -> true : scopes(mismatches)::contains;
       Map<Scope, String> versionsBefore = versions();
       try {
@@ -98,12 +66,12 @@ final class FactComparison {
       } catch (ClickHouseException e) {
         throw e;
       } catch (HooklineException e) {
-        return new Result(new AuditReport.Facts(1, 0), List.of(e.getMessage()), Optional.empty());
+        return result(1, 0, List.of(e.getMessage()), Optional.empty());
       }
       if (rewritten.containsAll(scopes(mismatches))) {
         break; // Another wait for the worker would not change the result.
       }
-      behind = await(now());
+      behind = await(facts.read().now());
       if (behind.isPresent()) {
         return behind.get();
       }
@@ -130,29 +98,45 @@ final class FactComparison {
                             mismatch.scope().name(),
                             mismatch.scope().org()))
             .sorted()
-            .limit(AuditComparison.EXAMPLES_PER_FIELD)
+            .limit(MAX_EXAMPLES)
             .toList();
     long rows = found.stream().mapToLong(Mismatch::rows).sum();
-    return new Result(new AuditReport.Facts(rows, rewritten.size()), examples, Optional.empty());
+    return result(rows, rewritten.size(), examples, Optional.empty());
+  }
+
+  private static Result result(
+      long rows, long scopes, List<String> examples, Optional<String> unsettled) {
+    return new Result(
+        "facts",
+        new AuditCheck.Count("fact_difference", rows),
+        new AuditCheck.Count("unverified_scopes", scopes),
+        examples,
+        unsettled);
   }
 
   /** Waits until the facts include this time. Returns empty on success, and a result on timeout. */
   private Optional<Result> await(Instant time) throws InterruptedException {
     FactProgress.Reading reading =
-        waits.spend(timeout -> facts.await(FactProgress.ALL, time, timeout, sleeper, progress));
+        request
+            .waits()
+            .spend(
+                (timeout, sleeper) ->
+                    facts.await(FactProgress.ALL, time, timeout, sleeper, request.progress()));
     if (reading.includes(time)) {
       return Optional.empty();
     }
     String reason = reading.waitingFor() + ". " + FactProgress.ADVICE;
-    return Optional.of(new Result(Result.NONE.facts(), List.of(), Optional.of(reason)));
+    return Optional.of(result(0, 0, List.of(), Optional.of(reason)));
   }
 
   private Map<Scope, String> versions() {
     record Row(String org, String scope, String version) {}
     Sql sql = Sql.of("SELECT org, scope, version FROM fact_scopes FINAL");
     Map<Scope, String> versions = new HashMap<>();
-    clickHouse.forEach(
-        sql, Row.class, row -> versions.put(new Scope(row.org(), row.scope()), row.version()));
+    request
+        .clickHouse()
+        .forEach(
+            sql, Row.class, row -> versions.put(new Scope(row.org(), row.scope()), row.version()));
     return versions;
   }
 

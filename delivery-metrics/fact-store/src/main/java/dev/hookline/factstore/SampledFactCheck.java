@@ -1,0 +1,47 @@
+package dev.hookline.factstore;
+
+import dev.hookline.audit.AuditCheck;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Adds the comparison of a few small scopes to each continuous audit. The scopes take turns. */
+public final class SampledFactCheck implements AuditCheck {
+
+  private static final int MAX_SCOPES = 5;
+
+  private final FactStore store;
+
+  /** Uses the store that the worker keeps updating, because both must share its heap. */
+  public SampledFactCheck(FactStore store) {
+    this.store = store;
+  }
+
+  @Override
+  public Result run(Request request) throws InterruptedException {
+    List<Scope> scopes = selectScopes(request.rotation());
+    if (scopes.isEmpty()) {
+      return skipped();
+    }
+    Result result =
+        new FactComparison(
+                request, selected -> store.differences(scopes.stream().filter(selected).toList()))
+            .run();
+    // Stale facts do not fail the audit: the status shows their age.
+    return result.unsettled().isEmpty() ? result : FactComparison.unverified(scopes.size());
+  }
+
+  @Override
+  public Result skipped() {
+    return FactComparison.unverified(0);
+  }
+
+  private List<Scope> selectScopes(long rotation) {
+    List<Scope> all = new ArrayList<>(store.smallScopes());
+    if (all.size() <= MAX_SCOPES) {
+      return all;
+    }
+    Collections.rotate(all, -Math.floorMod(rotation * MAX_SCOPES, all.size()));
+    return all.subList(0, MAX_SCOPES);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.hookline.factstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.audit.AuditCheck;
+import dev.hookline.audit.AuditLog;
+import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.AuditedLog;
+import dev.hookline.audit.ContinuousAudit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** The audits with the check of the facts. No worker runs, so the facts are stuck at first. */
+class FactCheckIT extends AuditedLog {
+
+  private static final String SURPLUS_FACT =
+      "INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)";
+
+  private final FactStore store = new FactStore(writer());
+
+  @Test
+  void theVerdictOnTheEventsComesWhileTheFactsAreStuck() throws Exception {
+    AuditReport report =
+        auditWithFacts(
+            TIMEOUT,
+            events -> {
+              assertThat(events.passed()).isTrue();
+              assertThat(new FactProgress(writer()).read().hasFacts()).isFalse();
+              computeTheFacts();
+            });
+
+    assertThat(report.passed()).isTrue();
+    assertThat(report.toJson().toString())
+        .endsWith(
+            "'unverified_objects':0,'fact_difference':0,'unverified_scopes':0,'examples':[]}"
+                .replace('\'', '"'));
+  }
+
+  @Test
+  void factsThatStayStuckFailTheAuditAfterTheEventsHavePassed() throws Exception {
+    List<AuditReport> events = new ArrayList<>();
+    AuditReport report = auditWithFacts(Duration.ofSeconds(15), events::add);
+
+    assertThat(events).singleElement().matches(AuditReport::passed);
+    assertThat(report.settled()).isFalse();
+    assertThat(report.examples())
+        .extracting(AuditReport.Example::detail)
+        .containsExactly(
+            "no, all waits together exceeded 15 s, waiting for the first facts. "
+                + FactProgress.ADVICE,
+            "the facts were not checked, and all other counts are final");
+  }
+
+  @Test
+  void aSurplusFactFailsTheAudit() throws Exception {
+    computeTheFacts();
+    run(SURPLUS_FACT);
+    AuditReport report = auditWithFacts(TIMEOUT, events -> {});
+
+    assertThat(report.failedFields()).containsExactly("fact_difference");
+    assertThat(report.examples().get(0).detail()).contains("fact_teams: 1, of teams in acme");
+    assertThat(AuditLog.add(Optional.of(writer()), report)).isEmpty();
+    assertThat(writer().text("SELECT ok, fact_difference FROM v_audits", "TSV"))
+        .isEqualTo("false\t1\n");
+  }
+
+  @Test
+  void theContinuousAuditStoresADifferenceOfTheFactsWhenItRepeats() throws Exception {
+    computeTheFacts();
+    run(SURPLUS_FACT);
+
+    try (ContinuousAudit audit =
+        continuousAudit(
+            writer(), Optional.of(new SampledFactCheck(store)), Duration.ofDays(1), 100)) {
+      assertThat(audit.poll()).isEmpty();
+      assertThat(audit.poll().orElseThrow().failedFields()).containsExactly("fact_difference");
+    }
+  }
+
+  private static AuditReport auditWithFacts(Duration timeout, Consumer<AuditReport> beforeCheck)
+      throws InterruptedException {
+    return audit(AuditCheck.load(), Optional.empty(), timeout, beforeCheck);
+  }
+
+  private void computeTheFacts() {
+    store.catchUp();
+    run("INSERT INTO fact_progress (current_at) VALUES ('2100-01-01 00:00:00')");
+  }
+}
