@@ -7,7 +7,7 @@ SELECT
     concat(repo_name, '#', toString(number)) AS object,
     title,
     toNullable(toFloat64(1)) AS value,
-    ifNull(r.why_not, '') NOT IN ('promotion', 'backport') AS counted,
+    NOT only_moves_changes AS counted,
     if(counted, '', assumeNotNull(r.why_not)) AS why_not,
     concat('change:', change_key) AS link,
     url,

@@ -7,7 +7,7 @@ SELECT
     issue_key AS object,
     title,
     toNullable(toFloat64(1)) AS value,
-    NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR i.why_not IS NULL) AS counted,
+    is_work AS counted,
     if(counted, '', ifNull(i.why_not, '')) AS why_not,
     concat('issue:', issue_key) AS link,
     url,

@@ -3,7 +3,6 @@
 -- total: mean
 -- value: without review
 -- about: Share of the merged pull requests that no other human reviewed or commented on.
-WITH ifNull(r.why_not, '') IN ('promotion', 'backport') AS only_moves_changes
 SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,

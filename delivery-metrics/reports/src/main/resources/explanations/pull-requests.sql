@@ -2,7 +2,6 @@
 -- unit: number
 -- total: sum
 -- about: Pull requests that were opened, merged, or closed without a merge. Bots, promotions and backports do not count.
-WITH ifNull(r.why_not, '') IN ('promotion', 'backport') AS only_moves_changes
 SELECT
     if({series:String} IN ('', 'opened'), created_at, assumeNotNull(closed_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,

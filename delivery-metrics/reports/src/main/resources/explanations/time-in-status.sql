@@ -26,7 +26,7 @@ FROM
 INNER JOIN
 (
     SELECT source, id, repo_id, title, url, why_not AS reason,
-        NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR why_not IS NULL) AS is_work
+        is_work
     FROM v_issues WHERE org = {org:String}
 ) AS issue USING (source, id)
 WHERE left_at >= {from:DateTime64(3, 'UTC')}

@@ -3,7 +3,6 @@
 -- total: median
 -- value: working time
 -- about: From the moment a pull request is ready for review to the first review or comment by another human. Working time counts only the catalog's working_hours; by default, all but weekends.
-WITH ifNull(r.why_not, '') IN ('promotion', 'backport') AS only_moves_changes
 SELECT
     assumeNotNull(coalesce(first_review_at, merged_at, closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,

@@ -59,7 +59,7 @@ FULL JOIN
         FROM ${database}.fact_shared_changes FINAL WHERE org = {org:String} AND ({each:String} = 'service' OR {service:String} <> '')
         UNION ALL
         SELECT repo_id, teams, first_review_at, false, NULL, pickup_working_seconds, services
-        FROM ${database}.fact_pull_requests FINAL WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+        FROM ${database}.v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
     )
     WHERE at >= {before:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

@@ -47,9 +47,9 @@ FROM
                 ) AS review
                 JOIN
                 (
-                    SELECT source, repo_id, number, services, teams, ready_at, first_review_at FROM ${database}.fact_pull_requests FINAL
+                    SELECT source, repo_id, number, services, teams, ready_at, first_review_at FROM ${database}.v_pull_requests
                     WHERE {role:String} = 'reviewer' AND org = {org:String} AND ready_at IS NOT NULL
-                        AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+                        AND author_kind <> 'bot' AND NOT only_moves_changes
                         AND first_review_at >= {from:DateTime64(3, 'UTC')} AND first_review_at < {to:DateTime64(3, 'UTC')}
                 ) AS request ON review.source = request.source AND review.repo_id = request.repo_id AND review.number = request.number
                 JOIN (SELECT source, account_id, login FROM ${database}.v_accounts WHERE org = {org:String} AND kind = 'human') AS reviewer

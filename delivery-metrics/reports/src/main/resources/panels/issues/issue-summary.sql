@@ -16,7 +16,7 @@ SELECT
 FROM v_issues
 ARRAY JOIN [resolved_at, created_at] AS at, [true, false] AS is_resolution
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
-    AND NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR why_not IS NULL)
+    AND is_work
     -- Earlier rows say that the previous period is covered. An old issue's dates do not show that, but a seen move does.
     AND (at >= {before:DateTime64(3, 'UTC')} OR source IN (
         SELECT source FROM v_issue_transitions AS moves WHERE org = {org:String} AND moves.at < {before:DateTime64(3, 'UTC')}))

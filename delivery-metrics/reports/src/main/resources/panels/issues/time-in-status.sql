@@ -16,7 +16,7 @@ FROM
             WHERE org = {org:String} AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
                 -- This only saves the grouping of older issues.
                 AND id IN (SELECT id FROM v_issue_transitions WHERE org = {org:String} AND at >= {from:DateTime64(3, 'UTC')})
-                AND NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR why_not IS NULL)
+                AND is_work
                 AND ({service:String} = '' OR (source, repo_id) IN (
                     SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String})))
     GROUP BY source, id, status

@@ -16,7 +16,7 @@ LEFT JOIN
         countIf(author_kind = 'agent') AS agents,
         countIf(author_kind = 'bot') AS bots
     FROM v_pull_requests
-    WHERE org = {org:String} AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    WHERE org = {org:String} AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))

@@ -22,7 +22,7 @@ FROM
         false AS is_change, additions + deletions AS lines, if(first_review_at IS NULL, NULL, pickup_working_seconds) AS pickup,
         pickup_working_seconds + review_working_seconds AS until_merge, false AS is_deployed, false AS failed
     FROM v_pull_requests
-    WHERE org = {org:String} AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    WHERE org = {org:String} AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))
@@ -35,7 +35,7 @@ FROM
         toBool(failed AND ({service:String} = '' OR arrayExists(key -> key IN (
             SELECT deployment_key FROM v_deployments AS d WHERE org = {org:String} AND service = {service:String} AND d.failed), deployment_keys)))
     FROM v_changes
-    WHERE org = {org:String} AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    WHERE org = {org:String} AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))

@@ -15,7 +15,7 @@ SELECT
         avgOrNullIf(first_review_at IS NULL AND reviews = 0, is_merge AND is_seen), countIf(is_merge AND is_seen)) AS without_review_share
 FROM v_pull_requests
 ARRAY JOIN [merged_at, first_review_at] AS at, [true, false] AS is_merge
-WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
     AND at < {to:DateTime64(3, 'UTC')} AND (is_seen OR age < 2)
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR has(services, {service:String}))

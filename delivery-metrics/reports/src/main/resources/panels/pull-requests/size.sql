@@ -14,7 +14,7 @@ FROM
     SELECT *, additions + deletions AS lines,
         ifNull(1 + (lines > 10) + (lines > 100) + (lines > 500) + (lines > 1000), 6) AS size
     FROM v_pull_requests
-    WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))

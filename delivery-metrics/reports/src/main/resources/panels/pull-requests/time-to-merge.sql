@@ -14,7 +14,7 @@ LEFT JOIN
         quantileExactInclusive(0.5)(pickup_working_seconds + review_working_seconds) AS median_working_seconds,
         quantileExactInclusive(0.9)(pickup_working_seconds + review_working_seconds) AS p90_working_seconds
     FROM v_pull_requests
-    WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
         AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
         AND ({service:String} = '' OR has(services, {service:String}))

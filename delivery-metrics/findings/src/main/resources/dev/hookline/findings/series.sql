@@ -32,11 +32,11 @@ FROM
     FROM v_deployments WHERE org = {org:String} AND counted AND deployed_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT assumeNotNull(first_review_at), services, teams, true, [('FIRST_REVIEW', pickup_working_seconds)]
-    FROM v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    FROM v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
         AND first_review_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT assumeNotNull(merged_at), services, teams, true, [('SIZE', toInt64(additions + deletions))]
-    FROM v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND ifNull(why_not, '') NOT IN ('promotion', 'backport')
+    FROM v_pull_requests WHERE org = {org:String} AND author_kind <> 'bot' AND NOT only_moves_changes
         AND merged_at >= {from:DateTime64(3, 'UTC')}
     UNION ALL
     SELECT min(submitted_at), any(services), any(teams), true, [('REVIEWER', toInt64(xxHash32(person)))]
