@@ -90,6 +90,7 @@ x-command: &command
     HOOKLINE_BACKUP_SECRET_ACCESS_KEY: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
     HOOKLINE_ERASURE_DIR: /var/lib/hookline/erasures
     HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
+    HOOKLINE_APPLICATION_RULES: /etc/hookline/application-rules
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
@@ -98,6 +99,7 @@ x-command: &command
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
     - ./conf/worker.yaml:/opt/hookline/conf/worker.yaml:ro
     - ./conf/rules:/opt/hookline/conf/rules:ro
+    - ./delivery-metrics/conf/rules:/etc/hookline/application-rules:ro
     - ./conf/tables:/etc/hookline/tables:ro
     - ./conf/demo-catalog.yaml:/opt/hookline/conf/demo-catalog.yaml:ro
     - ./conf/demo-orders.yaml:/opt/hookline/conf/demo-orders.yaml:ro
@@ -261,18 +263,14 @@ services:
       HOOKLINE_GITEA_COMMENTS_AUTH: "${HOOKLINE_GITEA_COMMENTS_AUTH:-}"
       HOOKLINE_JIRA_COMMENTS_URL: "${HOOKLINE_JIRA_COMMENTS_URL:-}"
       HOOKLINE_JIRA_COMMENTS_AUTH: "${HOOKLINE_JIRA_COMMENTS_AUTH:-}"
-      # The worker only warns if one of these is set, and its provider has no connection.
+      # the organisation that reconcile.repositories applies to
       HOOKLINE_ORG: "${HOOKLINE_ORG:-}"
-      HOOKLINE_GITHUB_TOKEN: "${HOOKLINE_GITHUB_TOKEN:-}"
-      HOOKLINE_GITHUB_APP_ID: "${HOOKLINE_GITHUB_APP_ID:-}"
-      HOOKLINE_GITHUB_APP_KEY: "${HOOKLINE_GITHUB_APP_KEY:-}"
-      HOOKLINE_GITLAB_TOKEN: "${HOOKLINE_GITLAB_TOKEN:-}"
-      HOOKLINE_IMPORT_SECRET: "${HOOKLINE_IMPORT_SECRET:-}"
-      HOOKLINE_RECONCILE_GITLAB_SECRET: "${HOOKLINE_RECONCILE_GITLAB_SECRET:-}"
+      HOOKLINE_APPLICATION_RULES: /etc/hookline/application-rules
     volumes:
       - ./conf/worker.yaml:/etc/hookline/worker.yaml:ro
       - ./conf/apis.yaml:/etc/hookline/apis.yaml:ro
       - ./conf/rules:/etc/hookline/rules:ro
+      - ./delivery-metrics/conf/rules:/etc/hookline/application-rules:ro
       # writable for the journals of the imports
       - connections:/var/lib/hookline/connections
       - erasures:/var/lib/hookline/erasures

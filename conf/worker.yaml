@@ -1,7 +1,7 @@
 # The worker's settings (docs/operate/operations.md#the-worker).
-# It keeps the facts current and audits new events, which needs the writer's password.
+# It audits new events and fills the typed tables, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
-# It imports and reconciles the connections.
+# It reconciles the connections. An application adds further tasks.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
@@ -31,11 +31,14 @@ backup:
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
   # how many chains stay in a folder on this machine; 0 keeps all
   keep: "${HOOKLINE_BACKUP_KEEP:-4}"
-# What `hookline connect` has stored (docs/connect/providers.md). The worker imports and reconciles each GitHub and GitLab in it.
+# What `hookline connect` has stored (docs/connect/providers.md). The worker reconciles each GitHub and GitLab in it.
 connections: "${HOOKLINE_CONNECTIONS:-}"
+# Where the tasks of a connection send the events that they read from its API, and how often they poll without webhooks.
 imports:
   gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"
   interval: "${HOOKLINE_IMPORT_INTERVAL:-1h}"
+# A second directory of rules, which a checkout and Compose set. A file of the same name in rules/ takes precedence.
+applicationRules: "${HOOKLINE_APPLICATION_RULES:-}"
 destinations:
   # The shipped alerts go here. Without a URL they are off.
   team:

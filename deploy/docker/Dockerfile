@@ -12,6 +12,8 @@ COPY --from=examples /usr/local /usr/local
 WORKDIR /hookline
 COPY . .
 RUN MAVEN_ARGS="-pl dev/simulator/commands -am" ./hookline build
+# The pipeline's alert rules, and those of the application.
+RUN mkdir /rules && find . -path '*/conf/rules/*.sql' ! -path './target/*' -exec cp -t /rules {} +
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
@@ -25,7 +27,7 @@ ENTRYPOINT ["java", "-Xmx512m", "-XX:InitialRAMPercentage=50", "-XX:+UseSerialGC
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker
 COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
-COPY conf/rules /opt/hookline/rules
+COPY --from=dist /rules /opt/hookline/rules
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 USER 10001:10001
 WORKDIR /tmp
@@ -44,7 +46,7 @@ COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 COPY conf/compose.yaml /etc/hookline/installation.yaml
 COPY conf/apis.yaml /opt/hookline/conf/
-COPY conf/rules /opt/hookline/rules
+COPY --from=dist /rules /opt/hookline/rules
 COPY deploy/docker/hookline /usr/local/bin/
 ENV HOOKLINE_INSTALLATION=/etc/hookline/installation.yaml HOOKLINE_HOME=/tmp/hookline
 USER 10001:10001

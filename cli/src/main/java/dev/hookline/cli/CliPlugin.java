@@ -22,6 +22,11 @@ public interface CliPlugin {
     return List.of();
   }
 
+  /** Returns the context with this plugin's defaults for the variables of the settings files. */
+  default CliContext withDefaults(CliContext context) {
+    return context;
+  }
+
   /** Returns the installation that this plugin runs on this machine, if it is up. */
   default Optional<LocalInstallation> localInstallation(CliContext context) {
     return Optional.empty();

@@ -58,7 +58,11 @@ public final class HooklineMain {
 
   /** Runs the command, and returns an {@link ExitCode}. */
   public static int run(CliContext context, String... arguments) {
-    return new HooklineMain().execute(context, arguments);
+    CliContext withDefaults = context;
+    for (CliPlugin plugin : CliPlugin.all()) {
+      withDefaults = plugin.withDefaults(withDefaults);
+    }
+    return new HooklineMain().execute(withDefaults, arguments);
   }
 
   private int execute(CliContext context, String... arguments) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param secret signs what the worker sends to the gateway
  * @param connectedAt when the file was last written
  */
-record ApiConnection(
+public record ApiConnection(
     ConnectionStore.Key key, Record api, Secret secret, boolean hasWebhook, Instant connectedAt) {
 
   private static final Map<String, Class<? extends Record>> API_TYPES =
@@ -27,7 +27,7 @@ record ApiConnection(
           GiteaProvider.NAME, ApiConfig.Gitea.class);
 
   /** Reads a connection's file; empty if it gives no access to an API. */
-  static Optional<ApiConnection> ofFile(ConnectionStore store, ConnectionStore.Key key) {
+  public static Optional<ApiConnection> ofFile(ConnectionStore store, ConnectionStore.Key key) {
     Optional<Record> api =
         Optional.ofNullable(API_TYPES.get(key.source()))
             .flatMap(type -> store.read(key, "api", type));
@@ -39,5 +39,11 @@ record ApiConnection(
     Instant connectedAt = store.connectedAt(key);
     return Optional.of(
         new ApiConnection(key, api.get(), secret, webhook.url().isPresent(), connectedAt));
+  }
+
+  /** Names a task of this connection, such as reconcile-acme or reconcile-gitlab-acme. */
+  public String taskName(String task) {
+    String source = key.source().equals(GitHubProvider.NAME) ? "" : "-" + key.source();
+    return task + source + "-" + key.org();
   }
 }

@@ -36,7 +36,7 @@ final class ExclusiveTask implements PeriodicTask {
   @Override
   public String warning() {
     return skipped
-        ? "a round was skipped, because an import and a reconcile must not overlap"
+        ? "a round was skipped, because the tasks of this connection must not overlap"
         : task.warning();
   }
 

@@ -1,9 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.Sleeper;
-import dev.hookline.factstore.FactStore;
-import dev.hookline.factstore.SampledFactCheck;
-import dev.hookline.findings.FindingScheduler;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -17,6 +13,7 @@ import dev.hookline.worker.send.MessageSender;
 import io.javalin.Javalin;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,12 +23,10 @@ import java.util.stream.Stream;
 
 /**
  * Runs the background tasks. A task that needs PostgreSQL or a password is off unless that is
- * configured. An installation runs one worker.
+ * configured. An installation runs one worker. A {@link WorkerPlugin} adds further tasks.
  *
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
- *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
- *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingScheduler}).
  *   <li>{@code typed-tables} copies values from new payloads ({@link TypedTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
@@ -45,9 +40,6 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class Worker implements AutoCloseable {
-
-  /** Without work, this task sends no query. */
-  private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -64,36 +56,20 @@ public final class Worker implements AutoCloseable {
         database.map(
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
-    Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
+    WorkerPlugin plugin = WorkerPlugin.load();
+    List<ScheduledTask> writingTasks = writingTasks(config, plugin);
     Optional<BackupTask> backup = BackupTask.of(config);
-    RemovedSettings removedSettings = RemovedSettings.find(config, environment);
     connections =
-        new ConnectionTasks(config, removedSettings, new AcceptedEventsWait(config, database));
+        new ConnectionTasks(config, environment, plugin, new AcceptedEventsWait(config, database));
     LagTask lag = new LagTask(config.kafka());
     // The server starts first, so that no task is running if the port is taken.
-    server = new WorkerRoutes(this::tasks, facts, report, backup, lag).createServer(config);
+    server = new WorkerRoutes(this::tasks, plugin, report, backup, lag).createServer(config);
     HttpServers.start(server, "listen");
-    if (facts.isPresent()) {
-      start(
-          "facts",
-          () -> new FactsTask(facts.get()::update, Sleeper.SYSTEM),
-          FactsTask.POLL_INTERVAL);
-      start("large-facts", () -> new LargeFactsTask(facts.get()), LARGE_FACTS_INTERVAL);
-      start(
-          "findings",
-          () -> new FindingScheduler(config.requireWriter())::updateDue,
-          FindingScheduler.POLL_INTERVAL);
-      start(
-          "typed-tables",
-          () -> new TypedTablesTask(config.requireWriter()),
-          TypedTablesTask.INTERVAL);
-      start(
-          "audit",
-          () -> new AuditTask(config, facts.map(SampledFactCheck::new)),
-          AuditTask.POLL_INTERVAL);
-      start("erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL);
+    if (config.clickhouse().writerPassword().isPresent()) {
+      writingTasks.forEach(task -> start(task.name(), task.factory(), task.interval()));
     } else {
-      reportOff("facts", "clickhouse.writerPassword is not set");
+      // The first of these tasks stands for all of them, as the rules do for the outbox's tasks.
+      reportOff(writingTasks.get(0).name(), "clickhouse.writerPassword is not set");
     }
     config.payloadRetention().ifPresent(retention -> startRetention(config, retention));
     if (database.isPresent()) {
@@ -104,6 +80,22 @@ public final class Worker implements AutoCloseable {
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
     start("lag", () -> lag, LagTask.INTERVAL);
     start("connections", () -> connections, ConnectionTasks.POLL_INTERVAL);
+  }
+
+  private static List<ScheduledTask> writingTasks(WorkerConfig config, WorkerPlugin plugin) {
+    List<ScheduledTask> tasks = new ArrayList<>(plugin.tasks(config));
+    tasks.add(
+        new ScheduledTask(
+            "typed-tables",
+            () -> new TypedTablesTask(config.requireWriter()),
+            TypedTablesTask.INTERVAL));
+    tasks.add(
+        new ScheduledTask(
+            "audit", () -> new AuditTask(config, plugin.auditCheck()), AuditTask.POLL_INTERVAL));
+    tasks.add(
+        new ScheduledTask(
+            "erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL));
+    return tasks;
   }
 
   private void reportOff(String name, String reason) {

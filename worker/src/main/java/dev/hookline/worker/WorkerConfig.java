@@ -35,6 +35,7 @@ import org.slf4j.Logger;
  * @param allowedHosts further names at which that address answers
  * @param flink the JobManager's REST API
  * @param rules the directory of the rules, relative to the settings file
+ * @param applicationRules a second directory of rules, as {@link AlertConfig} describes
  * @param rulesInterval between two runs of the rules
  * @param payloadRetention how long payloads are kept after their receipt; if empty, they are kept
  *     permanently
@@ -51,6 +52,7 @@ public record WorkerConfig(
     ErasureConfig erasure,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") Path rules,
+    Optional<Path> applicationRules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration rulesInterval,
     @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
@@ -95,29 +97,26 @@ public record WorkerConfig(
   /**
    * The task that finds missed deliveries.
    *
-   * @param apis only read by {@link RemovedSettings}
+   * @param apis the file whose {@code org} limits the repositories to one organisation
    * @param interval between two runs
    * @param repositories the repositories whose own hooks are always checked
-   * @param gitlabSecret only read by {@link RemovedSettings}
    */
   public record Reconcile(
       @Setting("apis.yaml") Path apis,
       @Setting(value = "10min", min = "1s", max = "24h") Duration interval,
-      List<String> repositories,
-      Optional<Secret> gitlabSecret) {}
+      List<String> repositories) {}
 
   /**
-   * The scheduled import of each connected GitHub, and the fetch of real parents.
+   * How the tasks of a connection send the events that they read from its API. The reconciler needs
+   * only the gateway, and the other settings are for the tasks of a {@link WorkerPlugin}.
    *
    * @param gateway where the events are sent
    * @param interval between the starts of two imports of a connection without webhooks
-   * @param secret only read by {@link RemovedSettings}
    * @param journals the writable directory of the journals; by default that of the connections
    */
   public record Imports(
       @Setting("http://127.0.0.1:8080") URI gateway,
       @Setting(value = "1h", min = "1min", max = "24h") Duration interval,
-      Optional<Secret> secret,
       Optional<Path> journals) {}
 
   /** Returns the destinations that have an address, and the one for events that wait for Kafka. */
@@ -130,7 +129,7 @@ public record WorkerConfig(
   }
 
   /** Returns the writer's client, or fails if its password is not set. */
-  ClickHouseClient requireWriter() {
+  public ClickHouseClient requireWriter() {
     return clickhouse
         .writer()
         .orElseThrow(
@@ -139,8 +138,8 @@ public record WorkerConfig(
                     "clickhouse.writerPassword is not set, and this task writes; set it in the worker's settings"));
   }
 
-  /** Returns a sender to the gateway of the imports. It logs each retry. */
-  GatewaySender gatewaySender(Secret webhookSecret, Logger log) {
+  /** Returns a sender to the gateway. It logs each retry. */
+  public GatewaySender gatewaySender(Secret webhookSecret, Logger log) {
     return new GatewaySender(imports.gateway(), webhookSecret, Sleeper.SYSTEM, log::info);
   }
 
@@ -157,6 +156,6 @@ public record WorkerConfig(
 
   /** Returns the settings that rules need. */
   public AlertConfig alerts() {
-    return new AlertConfig(rules, destinations);
+    return new AlertConfig(rules, applicationRules, destinations);
   }
 }

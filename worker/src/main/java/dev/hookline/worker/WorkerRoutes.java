@@ -1,7 +1,6 @@
 package dev.hookline.worker;
 
 import dev.hookline.config.HostCheck;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
@@ -14,7 +13,7 @@ import java.util.function.Supplier;
 /** The routes of the worker: its health, tasks, metrics and alerts. */
 record WorkerRoutes(
     Supplier<List<TaskStatus>> tasks,
-    Optional<FactStore> facts,
+    WorkerPlugin plugin,
     Optional<OutboxReport> outbox,
     Optional<BackupTask> backup,
     LagTask lag) {
@@ -61,8 +60,7 @@ record WorkerRoutes(
           "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
               .formatted(task.name(), task.state()));
     }
-    facts.ifPresent(
-        store -> metrics.append("hookline_worker_failed_scopes " + store.failedScopes() + "\n"));
+    metrics.append(plugin.metrics());
     backup.map(BackupTask::metrics).ifPresent(metrics::append);
     outbox.map(OutboxReport::scrape).ifPresent(metrics::append);
     return metrics.toString();

@@ -1,66 +1,31 @@
 package dev.hookline.worker;
 
-import static dev.hookline.clients.JsonObjects.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.Http;
-import dev.hookline.clients.status.Health;
 import dev.hookline.config.ConnectionStore;
-import dev.hookline.config.Secret;
-import dev.hookline.factstore.FactStore;
-import dev.hookline.importer.ImportCheckpoint;
-import dev.hookline.importer.ImportTables;
-import dev.hookline.importer.Importer;
-import dev.hookline.importer.fake.FakeHistoryServer;
-import dev.hookline.provider.HubSignature;
 import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
-import dev.hookline.simulator.organisation.SimulatedRepository;
-import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.standalone.servers.LoopbackPort;
-import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.RawHttp;
-import dev.hookline.testsupport.junit.ServersExtension;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class WorkerIT {
+class WorkerIT extends WorkerFixture {
 
-  @RegisterExtension
-  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
-
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
-  @AutoClose private final FakeHistoryServer api = new FakeHistoryServer(Instant.now());
-  private final URI address = URI.create("http://127.0.0.1:" + LoopbackPort.free());
+  @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
 
   @Test
   @SuppressWarnings("try")
-  void factsAndReconcileRunWithoutPostgresAndRecoverFromAFailure(@TempDir Path directory)
+  void reconcileAndBackupRunWithoutPostgresAndRecoverFromAFailure(@TempDir Path directory)
       throws Exception {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
@@ -68,11 +33,7 @@ class WorkerIT {
     api.hooks.attempt(webhooks.get(0), 503);
     api.sleep(Duration.ofMinutes(11));
     ConnectionStore store = new ConnectionStore(directory.resolve("connections"));
-    ConnectionStore.Key key = connect(store, "https://hooks.example");
-    // This test has no gateway, so no import may be due.
-    Instant importedAt = Instant.now().plusSeconds(1);
-    new ImportCheckpoint(importedAt, importedAt, 0, Optional.empty()).write(store, key);
-
+    connect(store, api.url(), "https://hooks.example");
     try (Worker worker = start(directory, "reconciled", "connections: connections")) {
       await()
           .atMost(TIMEOUT)
@@ -85,107 +46,24 @@ class WorkerIT {
           .contains(
               "{task=\"reconcile-acme\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
 
-      try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "reconciled")) {
-        await().atMost(TIMEOUT).until(() -> readiness().isUp());
-        assertThat(api.hooks.requested).contains(webhooks.get(0));
-        tables.lines(
-            "INSERT INTO issues (org, source, repo_id, id, title) VALUES ('acme', 'github', 7, 1, 'new')");
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> tables.lines("SELECT title FROM v_issues"), List.of("new")::equals);
-        assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
-            .contains("hookline_worker_failed_scopes 0");
-        tables.lines("INSERT INTO normalized_events (org, event_id) VALUES ('acme', '1')");
-        await()
-            .atMost(TIMEOUT)
-            .until(
-                () ->
-                    Http.get(address.resolve("/metrics"), TIMEOUT)
-                        .body()
-                        .contains("hookline_worker_backup_age_seconds "));
-      }
-    }
-  }
-
-  @Test
-  @SuppressWarnings("try")
-  void theImportAndTheReconcileOfGitLabNeverOverlap(@TempDir Path directory) throws Exception {
-    Path connections = directory.resolve("connections");
-    try (ServerSocket silent = new ServerSocket(0, 2, InetAddress.getLoopbackAddress());
-        Worker worker = start(directory, "exclusive", "connections: " + connections)) {
-      new ConnectionStore(connections)
-          .write(
-              new ConnectionStore.Key("acme", "gitlab"),
-              object(
-                  "webhook",
-                  object("secrets", List.of("s"), "url", "https://hooks.example"),
-                  "api",
-                  object("url", "http://127.0.0.1:" + silent.getLocalPort(), "token", "t")));
-
-      // One task waits for GitLab's response, so the other must wait for the lock.
+      EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled");
+      await().atMost(TIMEOUT).until(() -> readiness().isUp());
+      assertThat(api.hooks.requested).contains(webhooks.get(0));
+      tables.lines("INSERT INTO normalized_events (org, event_id) VALUES ('acme', '1')");
       await()
           .atMost(TIMEOUT)
           .until(
               () ->
-                  Thread.getAllStackTraces().keySet().stream()
-                      .filter(thread -> thread.getName().endsWith("-gitlab-acme"))
-                      .map(thread -> String.valueOf(LockSupport.getBlocker(thread)))
-                      .anyMatch(blocker -> blocker.contains("ReentrantLock")));
-    }
-  }
-
-  @Test
-  void aConnectionWithoutWebhooksIsImportedUpToNowWheneverItIsDue(@TempDir Path directory)
-      throws Exception {
-    ConnectionStore store = new ConnectionStore(directory);
-    ConnectionStore journals = new ConnectionStore(directory.resolve("journals"));
-    ConnectionStore.Key key = connect(store);
-    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
-    var shop = acme.repository("shop");
-    shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
-    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled")) {
-      // After a webhook, an import leaves the last days to reconcile.
-      Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
-      tables.add(EventTables.delivery("acme", ping), Instant.now().minus(Duration.ofDays(9)));
-      Importer importer =
-          new Importer(
-              "acme",
-              tables.writer,
-              event -> tables.add(event, Instant.now()),
-              journals.file(key, "journal"),
-              line -> {},
-              line -> {});
-      List<List<String>> titles = new ArrayList<>();
-      for (int minutes : List.of(1, 30, 62, 64)) {
-        Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
-        ApiConnection connection = ApiConnection.ofFile(store, key).orElseThrow();
-        new ImportTask(connection, journals, importer, tables::flush, Duration.ofHours(1), clock)
-            .runOnce();
-        titles.add(
-            tables.lines(
-                "SELECT DISTINCT substringIndex(title, ' ', 1) AS word FROM issues ORDER BY word"));
-        if (minutes == 1) {
-          shop.issue(acme.user("ada"), api.now(), "Second");
-          api.sleep(Duration.ofHours(1));
-        } else if (minutes == 62) { // A new token shows an old issue.
-          shop.issue(acme.user("ada"), api.now().minus(Duration.ofDays(5)), "Third");
-          Files.setLastModifiedTime(store.file(key, "yaml"), FileTime.from(clock.instant()));
-        }
-      }
-
-      assertThat(titles)
-          .containsExactly(
-              List.of("First"),
-              List.of("First"),
-              List.of("First", "Second"),
-              List.of("First", "Second", "Third"));
+                  Http.get(address.resolve("/metrics"), TIMEOUT)
+                      .body()
+                      .contains("hookline_worker_backup_age_seconds "));
     }
   }
 
   @Test
   @SuppressWarnings("try")
   void foreignHostsAndOriginsAreRefused(@TempDir Path directory) throws Exception {
-    try (Worker worker = start(directory)) {
+    try (Worker worker = start(directory, "reconciled", "")) {
       int port = address.getPort();
       for (String path : List.of("/alerts", "/tasks", "/metrics", "/livez")) {
         assertThat(RawHttp.get(port, path, "Host: worker.example.org")).startsWith("200");
@@ -194,126 +72,5 @@ class WorkerIT {
             .startsWith("403");
       }
     }
-  }
-
-  @Test
-  @SuppressWarnings("try")
-  void aGuessBecomesAFactWithAConnection(@TempDir Path directory) throws Exception {
-    String database = "parents";
-    String links = "SELECT DISTINCT link_method FROM v_changes WHERE counted";
-    HttpServer gateway =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), database)) {
-      receiveAllButOnePush(tables);
-      FactStore.updateAll(tables.writer);
-      assertThat(tables.lines(links)).contains("time");
-      gateway.createContext("/", exchange -> store(exchange, tables));
-      gateway.start();
-      connect(new ConnectionStore(directory.resolve("connections")));
-      String settings =
-          """
-          connections: connections
-          imports: {gateway: "http://127.0.0.1:%d"}
-          """
-              .formatted(gateway.getAddress().getPort());
-
-      try (Worker worker = start(directory, database, settings)) {
-        await().atMost(TIMEOUT).until(() -> tables.writer.text(links, "TSV"), "commit\n"::equals);
-      }
-    } finally {
-      gateway.stop(0);
-    }
-  }
-
-  private void receiveAllButOnePush(ImportTables tables) {
-    List<Webhook> webhooks = new ArrayList<>();
-    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
-    SimulatedRepository shop = acme.repository("shop");
-    User ada = acme.user("ada");
-    for (int daysAgo = 9; daysAgo >= 6; daysAgo--) {
-      Instant at = api.now().minus(Duration.ofDays(daysAgo));
-      shop.push(ada, at, "main", shop.commit(ada, at, "A.java"));
-      if (daysAgo == 9 || daysAgo == 6) {
-        shop.deploy(at.plusSeconds(60), "production", shop.head())
-            .status(at.plusSeconds(90), "success");
-      }
-    }
-    webhooks.forEach(api::apply);
-    webhooks.remove(
-        webhooks.stream().filter(webhook -> webhook.eventType().equals("push")).toList().get(2));
-    webhooks.forEach(webhook -> tables.add(EventTables.delivery("acme", webhook), webhook.at()));
-    tables.flush();
-  }
-
-  /** Does the part of the gateway and the job. */
-  private static void store(HttpExchange exchange, ImportTables tables) throws IOException {
-    try (exchange) {
-      var headers = exchange.getRequestHeaders();
-      byte[] body = exchange.getRequestBody().readAllBytes();
-      assertThat(headers.getFirst("X-Hub-Signature-256"))
-          .isEqualTo(HubSignature.sign(body, new Secret("s")));
-      Webhook event =
-          new Webhook(
-              "github",
-              headers.getFirst("X-GitHub-Event"),
-              headers.getFirst("X-GitHub-Delivery"),
-              Instant.now(),
-              body);
-      tables.add(EventTables.delivery("acme", event), event.at());
-      tables.flush();
-      exchange.sendResponseHeaders(202, -1);
-    }
-  }
-
-  private ConnectionStore.Key connect(ConnectionStore store) {
-    return connect(store, "");
-  }
-
-  private ConnectionStore.Key connect(ConnectionStore store, String webhookUrl) {
-    ConnectionStore.Key key = new ConnectionStore.Key("acme", "github");
-    store.write(
-        key,
-        object(
-            "webhook",
-            object("secrets", List.of("s"), "url", webhookUrl),
-            "api",
-            object("url", api.url(), "token", FakeApiServer.TOKEN)));
-    return key;
-  }
-
-  private Health readiness() {
-    return Health.ofHttp(address, "/readyz");
-  }
-
-  /** The database does not exist yet. */
-  private Worker start(Path directory) throws IOException {
-    return start(directory, "reconciled", "");
-  }
-
-  private Worker start(Path directory, String database, String furtherSettings) throws IOException {
-    EmbeddedClickHouse clickHouse = SERVERS.clickHouse();
-    Path file =
-        Files.writeString(
-            directory.resolve("worker.yaml"),
-            """
-            listen: %s
-            allowedHosts: [worker.example.org]
-            kafka: {bootstrapServers: "127.0.0.1:1"}
-            flink: http://127.0.0.1:1
-            clickhouse: {url: "%s", database: %s, analystPassword: "%s", writerPassword: "%s"}
-            reconcile: {interval: 10s}
-            backup: {to: "%s/%s", interval: 1min}
-            """
-                    .formatted(
-                        address.getAuthority(),
-                        clickHouse.httpUrl(),
-                        database,
-                        clickHouse.analystPassword(),
-                        clickHouse.writerPassword(),
-                        clickHouse.backupLocation(),
-                        directory.getFileName())
-                + furtherSettings);
-    WorkerConfig config = WorkerConfig.load(file, Map.of());
-    return new Worker(config, Map.of());
   }
 }

@@ -68,8 +68,7 @@ public final class AlertsCommand extends InstallationCommand {
   void test(
       @Parameters(
               paramLabel = "RULE",
-              description =
-                  "A file, or its name in the rules directory, such as deployment-failed.")
+              description = "A file, or its name in the rules directory, such as data-incomplete.")
           String name,
       @Option(
               names = "--since",
@@ -92,7 +91,7 @@ public final class AlertsCommand extends InstallationCommand {
     AlertConfig config =
         AlertConfig.load(
             settings == null ? context.conf("worker.yaml") : settings, context.environment());
-    Rule rule = Rule.read(find(name, config.rules()));
+    Rule rule = Rule.read(find(name, config));
     Terminal terminal = context.terminal(false);
     ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =
@@ -140,15 +139,19 @@ public final class AlertsCommand extends InstallationCommand {
     }
   }
 
-  private static Path find(String name, Path directory) throws IOException {
-    for (Path file :
-        List.of(directory.resolve(name + ".sql"), Path.of(name), directory.resolve(name))) {
-      if (Files.isRegularFile(file)) {
-        return file;
-      }
+  private static Path find(String name, AlertConfig config) throws IOException {
+    List<Path> rules = Files.isDirectory(config.rules()) ? config.ruleFiles() : List.of();
+    List<String> known = rules.stream().map(file -> file.getFileName().toString()).toList();
+    if (known.contains(name + ".sql")) {
+      return rules.get(known.indexOf(name + ".sql"));
     }
-    List<Path> known = Rule.files(directory).stream().map(Path::getFileName).toList();
-    throw HooklineException.error("no rule '%s'; %s has %s".formatted(name, directory, known));
+    if (Files.isRegularFile(Path.of(name))) {
+      return Path.of(name);
+    }
+    if (known.contains(name)) {
+      return rules.get(known.indexOf(name));
+    }
+    throw HooklineException.error("no rule '%s'; %s has %s".formatted(name, config.rules(), known));
   }
 
   private static void print(Terminal terminal, Message message, boolean withBody) {

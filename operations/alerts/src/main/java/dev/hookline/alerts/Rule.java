@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/read/alerts.md#write-a-rule
@@ -87,16 +86,6 @@ public final class Rule {
       return new Rule(file, Files.readString(file));
     } catch (IOException e) {
       throw new RuleException(file, 1, "cannot be read as UTF-8 text: " + e);
-    }
-  }
-
-  /** Lists the rule files in a directory, sorted by name. */
-  public static List<Path> files(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> file.getFileName().toString().matches("[^.].*\\.sql"))
-          .sorted()
-          .toList();
     }
   }
 

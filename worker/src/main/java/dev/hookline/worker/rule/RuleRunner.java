@@ -20,11 +20,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,16 +82,16 @@ public final class RuleRunner implements PeriodicTask {
    */
   @Override
   public void runOnce() {
-    Map<Path, RuleStatus> latest = new TreeMap<>();
+    Map<Path, RuleStatus> latest = new LinkedHashMap<>();
     Round round = new Round();
     try {
-      for (Path file : Rule.files(config.rules())) {
+      for (Path file : config.alerts().ruleFiles()) {
         latest.put(file, round.run(file));
       }
     } catch (IOException e) {
       latest.put(
           config.rules(),
-          new RuleStatus("all rules", "broken", "cannot read the directory " + config.rules()));
+          new RuleStatus("all rules", "broken", "cannot read the directory " + e.getMessage()));
     }
     latest.forEach(
         (file, status) -> {

@@ -1,10 +1,8 @@
 package dev.hookline.worker.rule;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
@@ -16,18 +14,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Hookline's tables, filled with webhooks as the job fills them. */
-final class EventViews {
+public final class EventViews {
 
-  private final ClickHouseClient writer;
-  private final FactStore facts;
+  public final ClickHouseClient writer;
 
   EventViews(EmbeddedClickHouse server) {
     writer = MigratedDatabase.empty(server).writer();
-    facts = new FactStore(writer);
   }
 
   /** Each call is a block of its own, as after a restore. */
-  void insert(String org, List<Webhook> webhooks) {
+  public void insert(String org, List<Webhook> webhooks) {
     EventLoader rows = new EventLoader();
     Map<String, String> block = Map.of("ingest_block", UUID.randomUUID().toString());
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -38,14 +34,7 @@ final class EventViews {
     rows.flush(this::run);
   }
 
-  /** Keeps one store, as a worker does. A new store would compute every earlier test's facts. */
-  void updateFacts() {
-    facts.update();
-    facts.updateLarge();
-    assertThat(facts.failedScopes()).isZero();
-  }
-
-  void run(String sql) {
+  public void run(String sql) {
     writer.text(sql, "TSV");
   }
 }

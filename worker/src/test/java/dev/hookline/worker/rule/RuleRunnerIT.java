@@ -4,38 +4,23 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RuleRunnerIT extends CommentChecks {
+class RuleRunnerIT extends RuleFixture {
 
   RuleRunnerIT() throws IOException {}
 
   @Test
-  void theShippedRulesReportEachCauseOnceAlsoWhenTheLogIsReadAgain() throws Exception {
-    shop.push(ada, minutesAgo(900), "main", shop.commit(ada, minutesAgo(901), "README"));
-    shop.deploy(minutesAgo(800), "production", shop.head()).status(minutesAgo(799), "failure");
-    shop.deploy(minutesAgo(700), "production", shop.head()).status(minutesAgo(9), "failure");
-    shop.deploy(minutesAgo(8), "staging", shop.head()).status(minutesAgo(7), "failure");
-    shop.deploy(minutesAgo(6), "production", shop.head()).status(minutesAgo(5), "success");
-    shop.issue(ada, minutesAgo(30), "Bug", "incident").close(ada, minutesAgo(20));
-    int minute = 60;
-    for (String conclusion : List.of("success", "failure", "cancelled", "failure", "success")) {
-      shop.workflowRun(ada, minutesAgo(minute--), "CI", "push", "main")
-          .complete(minutesAgo(minute--), conclusion);
-    }
-    shop.workflowRun(ada, minutesAgo(3), "CI", "push", "feature")
-        .complete(minutesAgo(2), "failure");
+  void theShippedRuleReportsEachGapOnce() throws Exception {
     views.run(
         "INSERT INTO missed_deliveries SELECT '"
             + org
@@ -44,48 +29,15 @@ class RuleRunnerIT extends CommentChecks {
         "INSERT INTO rejected_events (org, reason, received_at) SELECT '"
             + org
             + "', 'malformed_body', now()");
-    shipped("data-incomplete", "deployment-failed", "incident", "workflow-failing");
+    rule("data-incomplete", Files.readString(ROOT.resolve("conf/rules/data-incomplete.sql")));
+
     for (int reading = 0; reading < 2; reading++) {
-      views.insert(org, webhooks);
-      views.updateFacts();
       assertThat(run("slack")).isEmpty();
-      assertThat(
-              table.rows(
-                  "resolves, split_part(text, ':', CASE rule WHEN 'data-incomplete' THEN 2 ELSE 1 END)"))
+      assertThat(table.rows("resolves, split_part(text, ':', 2)"))
           .containsExactly(
               "f  hook 7 misses 1 of its deliveries. Run hookline reconcile github.",
-              "f  the job rejected 1 of its events as malformed_body. Run hookline rejects list.",
-              "f The deployment of acme/shop to production failed",
-              "f Incident acme/shop#1 was opened",
-              "t Incident acme/shop#1 was resolved",
-              "f Workflow CI fails on main of acme/shop",
-              "t Workflow CI passes again on main of acme/shop");
-      assertThat(Set.copyOf(table.rows("order_key")))
-          .as("a trigger and its resolve share a key")
-          .hasSize(5);
+              "f  the job rejected 1 of its events as malformed_body. Run hookline rejects list.");
     }
-  }
-
-  @Test
-  void aDeployingWorkflowIsReportedWhenItFailsHoweverLongItHasWaited() throws Exception {
-    views.run(
-        """
-        INSERT INTO catalogs SELECT '%s', '{"deployments": [{"by": "workflow", "name": "Deploy"}]}', 1
-        """
-            .formatted(org));
-    shop.push(ada, minutesAgo(900), "main", shop.commit(ada, minutesAgo(901), "README"));
-    shop.workflowRun(ada, minutesAgo(800), "Deploy", "push", "main")
-        .complete(minutesAgo(799), "failure");
-    shop.workflowRun(ada, minutesAgo(700), "Deploy", "push", "main")
-        .complete(minutesAgo(9), "failure");
-    shop.workflowRun(ada, minutesAgo(8), "Deploy", "push", "main")
-        .complete(minutesAgo(7), "success");
-    shipped("deployment-failed");
-    views.insert(org, webhooks);
-    views.updateFacts();
-    assertThat(run("slack")).isEmpty();
-    assertThat(table.rows("extract(epoch FROM caused_at)::bigint"))
-        .containsExactly(Long.toString(minutesAgo(9).getEpochSecond()));
   }
 
   @Test
@@ -166,29 +118,6 @@ class RuleRunnerIT extends CommentChecks {
     rule("next", VALID.replace("mine", "next"));
     assertThat(run("slack")).singleElement().asString().startsWith("mine.sql:" + error);
     assertThat(table.rows("rule")).containsExactly("good", "next");
-  }
-
-  @Test
-  void aReopenedIncidentIsReportedAgain() throws Exception {
-    shipped("incident");
-    SimulatedIssue incident = shop.issue(ada, minutesAgo(30), "Bug", "incident");
-    try (RuleRunner runner = runner("slack")) {
-      for (Runnable step :
-          List.<Runnable>of(
-              () -> incident.close(ada, minutesAgo(20)),
-              () -> incident.reopen(ada, minutesAgo(10)),
-              () -> incident.close(ada, now))) {
-        step.run();
-        views.insert(org, webhooks);
-        views.updateFacts();
-        runner.runOnce();
-        assertThat(runner.statuses())
-            .extracting(RuleRunner.RuleStatus::state)
-            .containsExactly("running");
-      }
-    }
-    assertThat(table.rows("split_part(text, ' ', 4)"))
-        .containsExactly("opened:", "resolved:", "reopened:", "resolved:");
   }
 
   @Test

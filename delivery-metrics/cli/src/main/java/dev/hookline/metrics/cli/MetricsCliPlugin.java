@@ -1,8 +1,11 @@
 package dev.hookline.metrics.cli;
 
+import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
 import dev.hookline.metrics.cli.connect.ConnectWithImport;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -26,5 +29,14 @@ public final class MetricsCliPlugin implements CliPlugin {
   @Override
   public List<Class<?>> connectCommands() {
     return ConnectWithImport.COMMANDS;
+  }
+
+  /** Only a checkout has this directory. The archive has these rules in conf/rules. */
+  @Override
+  public CliContext withDefaults(CliContext context) {
+    Path rules = context.root().resolve("delivery-metrics/conf/rules").toAbsolutePath();
+    return Files.isDirectory(rules)
+        ? context.withDefault("HOOKLINE_APPLICATION_RULES", rules.toString())
+        : context;
   }
 }

@@ -25,7 +25,8 @@ class CatalogDocumentTest {
 
   @Test
   void theExampleHasEverySectionAndIsShownAsItWasApplied() throws Exception {
-    CatalogDocument example = CatalogDocument.load(ROOT.resolve("conf/catalog.yaml"));
+    CatalogDocument example =
+        CatalogDocument.load(ROOT.resolve("delivery-metrics/conf/catalog.yaml"));
 
     assertThat(example.json()).hasSize(Catalog.class.getRecordComponents().length);
     assertThat(read(String.join("\n", example.yaml()))).isEqualTo(example);

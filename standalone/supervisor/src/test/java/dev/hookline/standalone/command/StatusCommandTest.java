@@ -71,6 +71,8 @@ class StatusCommandTest {
         new StubServer()
             .stub("/overview", "{}")
             .stub("/jobs/overview", "{\"jobs\":[{\"jid\":\"j\",\"state\":\"INITIALIZING\"}]}");
+    Path connections = Files.createDirectory(home.resolve("invalid-connections"));
+    Files.writeString(connections.resolve("acme.github.yaml"), "api: {tokn: t}");
     int port = LoopbackPort.free();
     environment =
         Map.of(
@@ -90,10 +92,8 @@ class StatusCommandTest {
             "http://127.0.0.1:" + port,
             "HOOKLINE_WORKER_PORT",
             Integer.toString(port),
-            "HOOKLINE_ORG",
-            "acme",
-            "HOOKLINE_GITHUB_TOKEN",
-            "token");
+            "HOOKLINE_CONNECTIONS",
+            connections.toString());
     environment = new HashMap<>(environment);
     environment.put("HOOKLINE_ANALYST_PASSWORD", "unused");
     environment.put("HOOKLINE_WRITER_PASSWORD", "unused");
@@ -120,7 +120,7 @@ class StatusCommandTest {
             "kafka is down",
             "clickhouse is down",
             "job is not ready: the job is INITIALIZING",
-            "missed deliveries of github are not recovered");
+            "tokn");
     assertThat(run.out().substring(0, run.out().indexOf("\nPROBLEMS")).lines())
         .hasSizeLessThan(24)
         .allMatch(line -> line.length() <= 80);

@@ -1,4 +1,4 @@
-package dev.hookline.worker;
+package dev.hookline.metrics.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,7 @@
-package dev.hookline.worker;
+package dev.hookline.metrics.worker;
 
 import dev.hookline.factstore.FactStore;
+import dev.hookline.worker.PeriodicTask;
 
 /** Updates the large scopes, and warns if the daily check of the facts has found a fault. */
 record LargeFactsTask(FactStore facts) implements PeriodicTask {

@@ -1,7 +1,8 @@
-package dev.hookline.worker;
+package dev.hookline.metrics.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.worker.PeriodicTask;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

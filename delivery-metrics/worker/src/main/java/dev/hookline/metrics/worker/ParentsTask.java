@@ -1,4 +1,4 @@
-package dev.hookline.worker;
+package dev.hookline.metrics.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
@@ -7,6 +7,8 @@ import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.importer.github.ParentFetcher;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
+import dev.hookline.worker.PeriodicTask;
+import dev.hookline.worker.WorkerConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,8 +1,7 @@
-package dev.hookline.worker.rule;
+package dev.hookline.metrics.worker;
 
 import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleQuery;
@@ -11,6 +10,7 @@ import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.worker.WorkerConfig;
+import dev.hookline.worker.rule.RuleRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.DayOfWeek;
@@ -32,11 +32,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
 /** Rules that must not send yet. */
-class WaitingRulesIT extends RuleFixture {
+class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
 
-  private int checkpoint;
-
-  WaitingRulesIT() throws IOException {}
+  WaitingDeliveryRulesIT() throws IOException {}
 
   @Test
   void noMessageIsSentFromHalfOfAnUpdate() throws Exception {
@@ -44,7 +42,7 @@ class WaitingRulesIT extends RuleFixture {
     rule("mine", VALID);
     shop.issue(ada, minutesAgo(30), "Bug", "incident");
     views.insert(org, webhooks);
-    views.updateFacts();
+    updateFacts();
     // What a killed writer leaves, and what a paused one inserts after the last mark of another.
     for (String half :
         List.of(
@@ -57,7 +55,7 @@ class WaitingRulesIT extends RuleFixture {
         assertThat(runner.statuses().get(0).detail()).contains("has not finished an update");
         assertThat(table.rows("rule")).as("the rule without facts").containsExactly("mine");
 
-        views.updateFacts();
+        updateFacts();
         runner.runOnce();
         assertThat(table.rows("rule")).containsExactlyInAnyOrder("mine", "incident");
       }
@@ -65,8 +63,8 @@ class WaitingRulesIT extends RuleFixture {
   }
 
   /**
-   * Both pull requests are five days old. The review of the first is stuck at one step after the
-   * other. The last steps are a stopped facts task and a failed scope.
+   * Both pull requests are five days old. The review of the first is held back by a stopped facts
+   * task, and then by a failed scope.
    */
   @Test
   void aReviewDuringAnOutageGivesNoReminderAndSilenceGivesOne() throws Exception {
@@ -85,10 +83,7 @@ class WaitingRulesIT extends RuleFixture {
             + "', now())");
     views.run(
         "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
-    views.updateFacts();
-    // A user's view that is never due must not hold the rule back.
-    views.run(
-        "CREATE MATERIALIZED VIEW daily REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS SELECT 1 AS x");
+    updateFacts();
     reviewed.review(acme.user("bob"), opened.plusSeconds(3600), "approved");
     // The rule is quiet on weekends, and the test may run on one.
     Instant monday =
@@ -100,12 +95,8 @@ class WaitingRulesIT extends RuleFixture {
         var producer =
             new KafkaProducer<>(access, new ByteArraySerializer(), new ByteArraySerializer())) {
       TestOutbox.createTopic(kafka);
-      table.outbox.insert(List.of(Message.of(TestOutbox.event("review", new byte[1]))));
-      awaitDetail(runner, 1, "for events in the outbox to reach Kafka");
       long offset =
           producer.send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, new byte[1])).get().offset();
-      table.database.update("DELETE FROM outbox WHERE rule = ''");
-      awaitDetail(runner, 1, "for the job to read Kafka");
       kafka
           .alterConsumerGroupOffsets(
               "hookline-job",
@@ -113,7 +104,6 @@ class WaitingRulesIT extends RuleFixture {
                   new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(offset + 1)))
           .all()
           .get();
-      awaitDetail(runner, 0, "for checkpoints of the job");
       views.insert(org, webhooks);
       awaitDetail(runner, 1, "for the worker to update the facts of ");
       String scope =
@@ -124,7 +114,7 @@ class WaitingRulesIT extends RuleFixture {
           () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
       assertThat(table.rows("text")).isEmpty();
       // The facts of the other organisations stay behind, and must not delay this one.
-      views.updateFacts();
+      updateFacts();
       views.run("TRUNCATE TABLE fact_progress");
       views.run("INSERT INTO fact_progress SELECT '" + org + "', now() + INTERVAL 1 DAY");
       awaitRun(runner);
@@ -146,7 +136,7 @@ class WaitingRulesIT extends RuleFixture {
     views.run(
         "INSERT INTO catalogs (org, document, version) SELECT '%s', '{\"timezone\": \"Europe/Berlin\"}', 1"
             .formatted(org));
-    views.updateFacts();
+    updateFacts();
 
     assertThat(remindersAt("03-27T09:59")).isEmpty();
     assertThat(remindersAt("03-27T23:59")).containsExactly("#1 has waited 2");
@@ -178,30 +168,5 @@ class WaitingRulesIT extends RuleFixture {
     return messages.stream()
         .map(message -> message.text().replaceAll("acme/shop| working days.*", ""))
         .toList();
-  }
-
-  private void awaitRun(RuleRunner runner) {
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(
-            () -> {
-              assertThat(detail(runner, 1)).startsWith("for ").doesNotEndWith(org);
-              assertThat(table.rows("text")).isNotEmpty();
-            });
-  }
-
-  private void awaitDetail(RuleRunner runner, int checkpointsPerRun, String expected) {
-    eventually(() -> assertThat(detail(runner, checkpointsPerRun)).startsWith(expected));
-  }
-
-  /** After enough runs for the marker to pass every step that is not blocked. */
-  private String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
-    for (int run = 0; run < 3; run++) {
-      checkpoint += checkpointsPerRun;
-      flink.stub("/jobs/j/checkpoints", "{\"counts\":{\"completed\":" + checkpoint + "}}");
-      runner.runOnce();
-    }
-    return runner.statuses().get(0).detail();
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.metrics.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +8,7 @@ import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver.Received;
+import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.rule.RuleRunner.RuleStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,10 +26,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests of the shipped comments and of the digest. They run as part of {@link RuleRunnerIT}, on
+ * The tests of the shipped comments and of the digest. They run as part of {@link DeliveryRulesIT}, on
  * its servers.
  */
-abstract class CommentChecks extends RuleFixture {
+abstract class CommentChecks extends DeliveryRuleFixture {
   private final Map<String, String> variables = new HashMap<>();
 
   CommentChecks() throws IOException {
@@ -304,7 +305,7 @@ abstract class CommentChecks extends RuleFixture {
             .toInstant(ZoneOffset.UTC);
     rule(
         "weekly-digest",
-        Files.readString(ROOT.resolve("conf/rules/weekly-digest.sql"))
+        Files.readString(ROOT.resolve("delivery-metrics/conf/rules/weekly-digest.sql"))
             .replace("now()", "toDateTime(" + monday.getEpochSecond() + ")")
             .replace("due_at AS at", "now() - INTERVAL 1 HOUR AS at")
             .replace("-- complete: true\n", ""));

@@ -1,4 +1,4 @@
-package dev.hookline.worker;
+package dev.hookline.metrics.worker;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -12,6 +12,8 @@ import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
+import dev.hookline.worker.ApiConnection;
+import dev.hookline.worker.PeriodicTask;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;

@@ -1,0 +1,124 @@
+package dev.hookline.metrics.worker;
+
+import dev.hookline.audit.AuditCheck;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.factstore.SampledFactCheck;
+import dev.hookline.findings.FindingScheduler;
+import dev.hookline.importer.Importer;
+import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.JobWait;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.worker.ApiConnection;
+import dev.hookline.worker.PeriodicTask;
+import dev.hookline.worker.ScheduledTask;
+import dev.hookline.worker.WorkerConfig;
+import dev.hookline.worker.WorkerPlugin;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds the tasks of the delivery metrics to the worker.
+ *
+ * <ul>
+ *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
+ *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingScheduler}).
+ *   <li>{@code import-*} imports the history of a connection ({@link ImportTask}).
+ *   <li>{@code parents-*} and {@code commits-*} fetch missing commits ({@link ParentsTask}).
+ * </ul>
+ */
+public final class MetricsWorkerPlugin implements WorkerPlugin {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsWorkerPlugin.class);
+  private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
+
+  /** Without work, this task sends no query. */
+  private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
+
+  /** Empty without the writer's password. */
+  private Optional<FactStore> facts = Optional.empty();
+
+  @Override
+  public List<ScheduledTask> tasks(WorkerConfig config) {
+    facts = config.clickhouse().writer().map(FactStore::new);
+    return List.of(
+        new ScheduledTask(
+            "facts",
+            () -> new FactsTask(facts.orElseThrow()::update, Sleeper.SYSTEM),
+            FactsTask.POLL_INTERVAL),
+        new ScheduledTask(
+            "large-facts", () -> new LargeFactsTask(facts.orElseThrow()), LARGE_FACTS_INTERVAL),
+        new ScheduledTask(
+            "findings",
+            () -> new FindingScheduler(config.requireWriter())::updateDue,
+            FindingScheduler.POLL_INTERVAL));
+  }
+
+  @Override
+  public List<ScheduledTask> tasksOf(ApiConnection connection, WorkerConfig config, JobWait job) {
+    String org = connection.key().org();
+    Secret secret = connection.secret();
+    if (connection.api() instanceof ApiConfig.Gitea gitea) {
+      Supplier<PeriodicTask> commits = () -> ParentsTask.ofGitea(config, org, gitea, secret);
+      return List.of(
+          new ScheduledTask(connection.taskName("commits"), commits, ParentsTask.GITEA_INTERVAL));
+    }
+    ScheduledTask imports =
+        new ScheduledTask(
+            connection.taskName("import"),
+            () -> importTask(connection, config, job),
+            ImportTask.POLL_INTERVAL);
+    if (connection.api() instanceof ApiConfig.GitHub github) {
+      Supplier<PeriodicTask> parents = () -> ParentsTask.ofGitHub(config, org, github, secret);
+      return List.of(
+          imports,
+          new ScheduledTask(connection.taskName("parents"), parents, ParentsTask.GITHUB_INTERVAL));
+    }
+    return List.of(imports);
+  }
+
+  @Override
+  public Optional<AuditCheck> auditCheck() {
+    return facts.map(SampledFactCheck::new);
+  }
+
+  @Override
+  public String metrics() {
+    return facts
+        .map(store -> "hookline_worker_failed_scopes " + store.failedScopes() + "\n")
+        .orElse("");
+  }
+
+  private static PeriodicTask importTask(
+      ApiConnection connection, WorkerConfig config, JobWait job) {
+    ConnectionStore journals =
+        new ConnectionStore(config.imports().journals().or(config::connections).orElseThrow());
+    Path journal = journals.file(connection.key(), "journal");
+    GatewaySender gateway = config.gatewaySender(connection.secret(), LOG);
+    String org = connection.key().org();
+    Importer importer =
+        new Importer(org, config.requireWriter(), gateway, journal, LOG::warn, progressLog());
+    return new ImportTask(
+        connection, journals, importer, job, config.imports().interval(), Clock.systemUTC());
+  }
+
+  /** An import reports each event that it sends, which is too much for the log. */
+  private static Consumer<String> progressLog() {
+    AtomicLong nextNanos = new AtomicLong(System.nanoTime());
+    return line -> {
+      if (System.nanoTime() - nextNanos.get() >= 0) {
+        nextNanos.set(System.nanoTime() + PROGRESS_LOG_INTERVAL.toNanos());
+        LOG.info(line);
+      }
+    };
+  }
+}

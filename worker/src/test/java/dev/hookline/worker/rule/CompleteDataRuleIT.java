@@ -1,0 +1,74 @@
+package dev.hookline.worker.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.contract.Topics;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.TestOutbox;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Test;
+
+class CompleteDataRuleIT extends RuleFixture {
+  CompleteDataRuleIT() throws IOException {}
+
+  /** An accepted event is stuck at one step of the pipeline after the other. */
+  @Test
+  void aRuleThatNeedsCompleteDataWaitsForEveryAcceptedEvent() throws Exception {
+    shop.issue(ada, minutesAgo(30), "Bug");
+    views.insert(org, webhooks);
+    // Two more organisations never got an event, and their reconciler knows it or is late.
+    views.insert("missing", webhooks);
+    views.insert("unchecked", webhooks);
+    views.run(
+        "INSERT INTO hook_checks (org, checked_until) VALUES ('missing', now()), ('unchecked', now() - INTERVAL 3 DAY), ('"
+            + org
+            + "', now())");
+    views.run(
+        "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
+    // A user's view that is never due must not hold the rule back.
+    views.run(
+        "CREATE MATERIALIZED VIEW daily REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS SELECT 1 AS x");
+    Files.writeString(
+        directory.resolve("mine.sql"),
+        "-- complete: true\n"
+            + VALID
+            + ", toDateTime(%d) AS at WHERE subject IN ('missing', 'unchecked', '%s')"
+                .formatted(minutesAgo(30).getEpochSecond(), org));
+
+    Map<String, Object> access = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
+    try (RuleRunner runner = runner("slack");
+        Admin kafka = Admin.create(access);
+        var producer =
+            new KafkaProducer<>(access, new ByteArraySerializer(), new ByteArraySerializer())) {
+      TestOutbox.createTopic(kafka);
+      table.outbox.insert(List.of(Message.of(TestOutbox.event("review", new byte[1]))));
+      awaitDetail(runner, 1, "for events in the outbox to reach Kafka");
+      long offset =
+          producer.send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, new byte[1])).get().offset();
+      table.database.update("DELETE FROM outbox WHERE rule = ''");
+      awaitDetail(runner, 1, "for the job to read Kafka");
+      kafka
+          .alterConsumerGroupOffsets(
+              "hookline-job",
+              Map.of(
+                  new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(offset + 1)))
+          .all()
+          .get();
+      awaitDetail(runner, 0, "for checkpoints of the job");
+      assertThat(table.rows("text")).isEmpty();
+
+      awaitRun(runner);
+    }
+
+    assertThat(table.rows("org")).containsExactly(org);
+  }
+}
