@@ -4,13 +4,19 @@ import dev.hookline.maintenance.erasure.Erasures;
 import java.time.Duration;
 
 /** Repeats all erasures on new rows, because the job does not apply erasures. */
-record ErasureTask(Erasures erasures) implements PeriodicTask {
+final class ErasureTask implements PeriodicTask {
 
   /**
-   * A shorter interval would be costly, because a changed object makes the fact store compare all
-   * scopes.
+   * A shorter interval would be costly, because an application has to compare all objects after one
+   * of them was changed.
    */
   static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  private final Erasures erasures;
+
+  ErasureTask(Erasures erasures) {
+    this.erasures = erasures;
+  }
 
   @Override
   public void runOnce() {

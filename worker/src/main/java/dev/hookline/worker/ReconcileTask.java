@@ -3,9 +3,10 @@ package dev.hookline.worker;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.JobWait;
-import dev.hookline.reconciler.Reconciler;
+import dev.hookline.reconciler.ReconcileResult;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
@@ -19,7 +20,7 @@ final class ReconcileTask implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileTask.class);
 
   private interface Run {
-    Reconciler.Result reconcile() throws InterruptedException;
+    ReconcileResult reconcile() throws InterruptedException;
   }
 
   private final Run run;
@@ -37,13 +38,13 @@ final class ReconcileTask implements PeriodicTask {
     } else {
       ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();
       GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
-      run = () -> new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
+      run = () -> new GitHubReconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
   }
 
   @Override
   public void runOnce() throws InterruptedException {
-    Reconciler.Result result = run.reconcile();
+    ReconcileResult result = run.reconcile();
     LOG.info("compared {} deliveries, {} redeliveries", result.compared(), result.redelivered());
     result.problems().forEach(LOG::warn);
     warning = result.problems().stream().findFirst().orElse("");

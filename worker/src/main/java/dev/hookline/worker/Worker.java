@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
- *   <li>{@code retention} deletes old payloads ({@link PayloadRetention}).
+ *   <li>{@code retention} deletes old payloads ({@link PayloadRetentionTask}).
  *   <li>{@code cleanup} deletes old messages.
- *   <li>{@code connections} runs the tasks of each provider ({@link ConnectionTasks}).
+ *   <li>{@code connections} runs the tasks of each provider ({@link ConnectionTaskManager}).
  * </ul>
  */
 public final class Worker implements AutoCloseable {
@@ -46,7 +46,7 @@ public final class Worker implements AutoCloseable {
   private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
   private final List<TaskStatus> disabled = new CopyOnWriteArrayList<>();
   private final Optional<OutboxDatabase> database;
-  private final ConnectionTasks connections;
+  private final ConnectionTaskManager connections;
   private final Javalin server;
 
   /** Starts every configured task, also while the servers that it needs are down. */
@@ -60,7 +60,8 @@ public final class Worker implements AutoCloseable {
     List<ScheduledTask> writingTasks = writingTasks(config, plugin);
     Optional<BackupTask> backup = BackupTask.of(config);
     connections =
-        new ConnectionTasks(config, environment, plugin, new AcceptedEventsWait(config, database));
+        new ConnectionTaskManager(
+            config, environment, plugin, new AcceptedEventsWait(config, database));
     LagTask lag = new LagTask(config.kafka());
     // The server starts first, so that no task is running if the port is taken.
     server = new WorkerRoutes(this::tasks, plugin, report, backup, lag).createServer(config);
@@ -79,7 +80,7 @@ public final class Worker implements AutoCloseable {
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
     start("lag", () -> lag, LagTask.INTERVAL);
-    start("connections", () -> connections, ConnectionTasks.POLL_INTERVAL);
+    start("connections", () -> connections, ConnectionTaskManager.POLL_INTERVAL);
   }
 
   private static List<ScheduledTask> writingTasks(WorkerConfig config, WorkerPlugin plugin) {
@@ -109,9 +110,9 @@ public final class Worker implements AutoCloseable {
     start(
         "retention",
         () ->
-            new PayloadRetention(
+            new PayloadRetentionTask(
                 config.requireWriter(), erasures(config), retention, Clock.systemUTC()),
-        PayloadRetention.INTERVAL);
+        PayloadRetentionTask.INTERVAL);
   }
 
   private static Erasures erasures(WorkerConfig config) {

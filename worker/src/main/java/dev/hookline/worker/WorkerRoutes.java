@@ -11,16 +11,30 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The routes of the worker: its health, tasks, metrics and alerts. */
-record WorkerRoutes(
-    Supplier<List<TaskStatus>> tasks,
-    WorkerPlugin plugin,
-    Optional<OutboxReport> outbox,
-    Optional<BackupTask> backup,
-    LagTask lag) {
+final class WorkerRoutes {
   private static final Map<String, Object> ALERTS_ARE_OFF =
       Map.of(
           "problem",
           "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.");
+
+  private final Supplier<List<TaskStatus>> tasks;
+  private final WorkerPlugin plugin;
+  private final Optional<OutboxReport> outbox;
+  private final Optional<BackupTask> backup;
+  private final LagTask lag;
+
+  WorkerRoutes(
+      Supplier<List<TaskStatus>> tasks,
+      WorkerPlugin plugin,
+      Optional<OutboxReport> outbox,
+      Optional<BackupTask> backup,
+      LagTask lag) {
+    this.tasks = tasks;
+    this.plugin = plugin;
+    this.outbox = outbox;
+    this.backup = backup;
+    this.lag = lag;
+  }
 
   /** Creates a server that does not listen yet. */
   Javalin createServer(WorkerConfig config) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.alerts.AlertConfig;
-import dev.hookline.alerts.Rule;
+import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -91,7 +91,7 @@ public final class AlertsCommand extends InstallationCommand {
     AlertConfig config =
         AlertConfig.load(
             settings == null ? context.conf("worker.yaml") : settings, context.environment());
-    Rule rule = Rule.read(find(name, config));
+    AlertRule rule = AlertRule.read(find(name, config));
     Terminal terminal = context.terminal(false);
     ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =

@@ -9,9 +9,10 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Secret;
 import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.HookCompleteness;
-import dev.hookline.reconciler.Reconciler;
+import dev.hookline.reconciler.ReconcileResult;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
@@ -57,7 +58,7 @@ public final class ReconcileCommand extends InstallationCommand {
     Installation installation = loadInstallation();
     ClickHouseClient writer = installation.requireWriter();
 
-    Reconciler.Result result =
+    ReconcileResult result =
         source.equals("github")
             ? reconcileGitHub(config.github(), org, writer, terminal)
             : reconcileGitLab(config.gitlab(), org, installation, terminal);
@@ -74,16 +75,16 @@ public final class ReconcileCommand extends InstallationCommand {
     return result.problems().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  private Reconciler.Result reconcileGitHub(
+  private ReconcileResult reconcileGitHub(
       ApiConfig.GitHub github, String org, ClickHouseClient writer, Terminal terminal) {
     GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, terminal::log);
     try (Progress progress = terminal.progress("reconcile")) {
       progress.setStep("querying GitHub");
-      return new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
+      return new GitHubReconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
   }
 
-  private Reconciler.Result reconcileGitLab(
+  private ReconcileResult reconcileGitLab(
       ApiConfig.GitLab gitlab, String org, Installation installation, Terminal terminal)
       throws InterruptedException {
     GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, terminal::log);
@@ -91,7 +92,7 @@ public final class ReconcileCommand extends InstallationCommand {
     GatewaySender gateway =
         new GatewaySender(installation.gateway(), secret, Sleeper.SYSTEM, terminal::log);
     terminal.log("querying GitLab; the first run reads 7 days of deliveries");
-    Reconciler.Result result =
+    ReconcileResult result =
         new GitLabReconciler(api, org, installation.requireWriter(), gateway::offer)
             .run(repositories, () -> StoredEventsWait.run(installation, terminal));
     if (result.redelivered() > 0) {

@@ -21,18 +21,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Connects GitHub through an App. Once the App is stored, every later step can be repeated.
- *
- * @param url the gateway's public address
- */
-record AppSetup(
-    Connection connection, URI api, String owner, String url, Map<String, String> environment) {
+/** Connects GitHub through an App. Once the App is stored, every later step can be repeated. */
+final class AppSetup {
 
   private static final String FIND_EVENT =
       """
       SELECT 1 FROM v_events
       WHERE org = {org:String} AND source = 'github' AND event_id IN {ids:Array(String)} LIMIT 1""";
+
+  private final ConnectSession connection;
+  private final URI api;
+  private final String owner;
+  private final String url;
+  private final Map<String, String> environment;
+
+  /**
+   * Stores the arguments without contacting any server.
+   *
+   * @param url the gateway's public address
+   */
+  AppSetup(
+      ConnectSession connection,
+      URI api,
+      String owner,
+      String url,
+      Map<String, String> environment) {
+    this.connection = connection;
+    this.api = api;
+    this.owner = owner;
+    this.url = url;
+    this.environment = environment;
+  }
 
   /** The section {@code app} of a connection. */
   public record App(String installPage) {}

@@ -44,7 +44,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   }
 
   @Override
-  protected ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(ConnectSession connection) {
     SourceDescription next = descriptions().get(source());
     if (previousDescription(connection)
         .filter(previous -> !previous.identifiesLike(next))
@@ -61,7 +61,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   }
 
   /** Returns the description that is in force; empty if the source is new. */
-  private Optional<SourceDescription> previousDescription(Connection connection) {
+  private Optional<SourceDescription> previousDescription(ConnectSession connection) {
     OrganisationConfig configured;
     try {
       configured =

@@ -64,7 +64,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
     Duration timeout = validateOptions();
     ConnectionStore.Key key =
         new ConnectionStore.Key(org.orElse(owner.toLowerCase(Locale.ROOT)), GitHubProvider.NAME);
-    try (Connection connection = Connection.open(context, installationOption, key)) {
+    try (ConnectSession connection = ConnectSession.open(context, installationOption, key)) {
       return connect(connection, timeout);
     }
   }
@@ -86,7 +86,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
     }
   }
 
-  private int connect(Connection connection, Duration timeout)
+  private int connect(ConnectSession connection, Duration timeout)
       throws IOException, InterruptedException {
     Optional<ApiConfig.GitHub> stored =
         connection.store().read(connection.key(), "api", ApiConfig.GitHub.class);
@@ -121,7 +121,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
 
   /** Connects without webhooks, and returns the exit code; empty if nothing could use the token. */
   protected OptionalInt connectWithToken(
-      Connection connection, URI api, String owner, Secret token, Duration timeout)
+      ConnectSession connection, URI api, String owner, Secret token, Duration timeout)
       throws InterruptedException {
     return OptionalInt.empty();
   }
@@ -144,7 +144,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
    * Fails if the name is connected to another owner. Overwriting would lose the App's key, and mix
    * two histories.
    */
-  private void requireSameOwner(Connection connection, ApiConfig.GitHub stored, URI api) {
+  private void requireSameOwner(ConnectSession connection, ApiConfig.GitHub stored, URI api) {
     if (!stored.url().equals(api) || !stored.owner().orElse(owner).equalsIgnoreCase(owner)) {
       throw HooklineException.error(
           "%s is connected to %s at %s; choose another name with --org"

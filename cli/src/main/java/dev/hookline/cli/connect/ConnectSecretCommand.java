@@ -75,7 +75,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   }
 
   /** Returns the sections to store beside the webhook's. */
-  protected ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(ConnectSession connection) {
     return object();
   }
 
@@ -85,7 +85,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     OrganisationConfig organisation =
         new OrganisationConfig(Map.of(), descriptions(), Optional.empty());
     ConnectionStore.Key key = new ConnectionStore.Key(org, source());
-    try (Connection connection = Connection.open(context, installationOption, key)) {
+    try (ConnectSession connection = ConnectSession.open(context, installationOption, key)) {
       Optional<String> address = url.or(connection::knownUrl);
       List<Secret> secrets = secrets(connection.secrets());
       if (!secrets.isEmpty()) {
@@ -141,7 +141,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     }
 
     @Override
-    protected ObjectNode sections(Connection connection) {
+    protected ObjectNode sections(ConnectSession connection) {
       ObjectNode sections = new GitLabAccess(context, connection).sections();
       connection.terminal().print(workerNote(/* hasToken= */ !sections.isEmpty()));
       return sections;

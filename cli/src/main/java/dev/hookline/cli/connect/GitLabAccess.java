@@ -15,7 +15,15 @@ import dev.hookline.reconciler.api.GitLabApi;
 import java.util.Optional;
 
 /** The access to GitLab's API that {@code hookline connect gitlab} stores for the worker. */
-record GitLabAccess(CliContext context, Connection connection) {
+final class GitLabAccess {
+
+  private final CliContext context;
+  private final ConnectSession connection;
+
+  GitLabAccess(CliContext context, ConnectSession connection) {
+    this.context = context;
+    this.connection = connection;
+  }
 
   /** Returns the section {@code api}, or no section without a token. */
   ObjectNode sections() {

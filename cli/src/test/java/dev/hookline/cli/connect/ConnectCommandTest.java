@@ -240,7 +240,8 @@ class ConnectCommandTest {
   @Test
   void theLinkToTheNumbersNamesTheOrganisation() {
     for (String console : List.of(NOWHERE, NOWHERE + "/")) {
-      assertThat(Connection.pageOf(URI.create(console), "new")).isEqualTo(NOWHERE + "/?org=new");
+      assertThat(ConnectSession.pageOf(URI.create(console), "new"))
+          .isEqualTo(NOWHERE + "/?org=new");
     }
   }
 

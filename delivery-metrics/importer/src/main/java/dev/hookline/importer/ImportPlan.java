@@ -1,6 +1,6 @@
 package dev.hookline.importer;
 
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * @param ping sends a simple request, and throws if the provider is down
  */
 public record ImportPlan(
-    EventKeys keys, Instant now, Duration redeliveryWindow, List<Step> steps, Runnable ping) {
+    EventKeyReader keys, Instant now, Duration redeliveryWindow, List<Step> steps, Runnable ping) {
 
   /**
    * A unit of work that can fail independently. After a kill it restarts from its beginning.
@@ -25,5 +25,5 @@ public record ImportPlan(
    * @param key identifies the step between imports, even if another repository takes the name
    * @param work emits the events
    */
-  public record Step(String name, String key, Consumer<MissingEvents> work) {}
+  public record Step(String name, String key, Consumer<MissingEventSender> work) {}
 }

@@ -20,23 +20,8 @@ import java.util.function.Consumer;
 /**
  * Runs the steps of an import. It sends the events that ClickHouse lacks, so the job must first
  * have written every accepted event.
- *
- * @param org the organisation in Hookline
- * @param clickHouse reads the stored events
- * @param gateway sends a delivery, and blocks until the gateway has accepted it
- * @param journalFile records the finished steps; pass the same file to resume an import, or to read
- *     only what has changed. A second file, ending in {@code .complete}, records the last complete
- *     import
- * @param log receives each skipped step or object
- * @param progress receives the current step, and again after each sent event
  */
-public record Importer(
-    String org,
-    ClickHouseClient clickHouse,
-    Consumer<OutgoingDelivery> gateway,
-    Path journalFile,
-    Consumer<String> log,
-    Consumer<String> progress) {
+public final class Importer {
 
   private static final int MAX_SKIPPED = 1_000;
 
@@ -45,6 +30,40 @@ public record Importer(
    * late.
    */
   private static final Duration OVERLAP = Duration.ofHours(1);
+
+  private final String org;
+  private final ClickHouseClient clickHouse;
+  private final Consumer<OutgoingDelivery> gateway;
+  private final Path journalFile;
+  private final Consumer<String> log;
+  private final Consumer<String> progress;
+
+  /**
+   * Stores the arguments without contacting any server.
+   *
+   * @param org the organisation in Hookline
+   * @param clickHouse reads the stored events
+   * @param gateway sends a delivery, and blocks until the gateway has accepted it
+   * @param journalFile records the finished steps; pass the same file to resume an import, or to
+   *     read only what has changed. A second file, ending in {@code .complete}, records the last
+   *     complete import
+   * @param log receives each skipped step or object
+   * @param progress receives the current step, and again after each sent event
+   */
+  public Importer(
+      String org,
+      ClickHouseClient clickHouse,
+      Consumer<OutgoingDelivery> gateway,
+      Path journalFile,
+      Consumer<String> log,
+      Consumer<String> progress) {
+    this.org = org;
+    this.clickHouse = clickHouse;
+    this.gateway = gateway;
+    this.journalFile = journalFile;
+    this.log = log;
+    this.progress = progress;
+  }
 
   /**
    * The result of an import.
@@ -78,8 +97,8 @@ public record Importer(
             .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
             .truncatedTo(ChronoUnit.SECONDS);
     ImportProgress stepProgress = new ImportProgress(steps.size(), progress);
-    MissingEvents events =
-        new MissingEvents(
+    MissingEventSender events =
+        new MissingEventSender(
             org, plan.keys(), known, until, gateway.andThen(sent -> stepProgress.countSentEvent()));
     ImportJournal lastImport = new ImportJournal(lastImportFile(), journal.catalog());
     Map<String, Instant> importedSteps = lastImport.read(known.stored()).steps();

@@ -4,7 +4,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventKey;
 import dev.hookline.reconciler.EventKeyMatcher;
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -48,7 +48,7 @@ final class KnownEvents {
   KnownEvents() {}
 
   /** Reads the keys of all events. */
-  static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
+  static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeyReader keys) {
     Map<String, String> parameters =
         Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
     KnownEvents known = new KnownEvents();

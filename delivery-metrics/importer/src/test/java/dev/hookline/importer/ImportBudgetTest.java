@@ -148,8 +148,8 @@ class ImportBudgetTest {
 
   private void run(
       ImportPlan plan, List<ImportPlan.Step> steps, Instant changedSince, Catalog catalog) {
-    MissingEvents events =
-        new MissingEvents(
+    MissingEventSender events =
+        new MissingEventSender(
             "acme",
             plan.keys(),
             new KnownEvents(),

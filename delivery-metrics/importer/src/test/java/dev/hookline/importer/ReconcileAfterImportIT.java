@@ -2,8 +2,9 @@ package dev.hookline.importer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.HookCompleteness;
-import dev.hookline.reconciler.Reconciler;
+import dev.hookline.reconciler.ReconcileResult;
 import dev.hookline.simulator.organisation.Webhook;
 import java.io.IOException;
 import java.time.Duration;
@@ -48,11 +49,11 @@ class ReconcileAfterImportIT extends SmallOrganisation {
     return webhook;
   }
 
-  private Reconciler.Result reconcileAfter(long minutes) {
+  private ReconcileResult reconcileAfter(long minutes) {
     api.hooks.org = org;
     api.sleep(Duration.ofMinutes(minutes));
     tables.flush();
-    return new Reconciler(api.client(line -> {}), org, tables.writer, api).run(List.of());
+    return new GitHubReconciler(api.client(line -> {}), org, tables.writer, api).run(List.of());
   }
 
   private HookCompleteness completeness() {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a row of a rule into its message. */
-record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate template) {
+record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplate template) {
   /** The placeholders that a template may use besides the columns and the destination's fields. */
   private static final List<String> PROVIDED =
       List.of(
@@ -82,8 +82,8 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
             row.path("ordinal").asText("0"));
     UUID orderKey = MessageIds.of(org, rule.destination(), subject);
     boolean resolves = row.path("resolves").asBoolean();
-    String text = truncate(text(row, SafeValues::forText), MAX_TEXT_LENGTH);
-    ObjectNode safeRow = SafeValues.of(row);
+    String text = truncate(text(row, ValueEscaper::forText), MAX_TEXT_LENGTH);
+    ObjectNode safeRow = ValueEscaper.of(row);
     ObjectNode values = safeRow.deepCopy();
     destination.fields().forEach((name, value) -> values.put(name, value.reveal()));
     values
@@ -91,8 +91,8 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         .put("org", org)
         .put("rule", rule.name())
         .put("text", text)
-        .put("slack_text", text(row, SafeValues::forSlack))
-        .put("jira_text", text(row, SafeValues::forJira))
+        .put("slack_text", text(row, ValueEscaper::forSlack))
+        .put("jira_text", text(row, ValueEscaper::forJira))
         .put("order_key", orderKey.toString())
         .put("event_action", resolves ? "resolve" : "trigger")
         .setAll(Map.of("row", row, "safe_row", safeRow));

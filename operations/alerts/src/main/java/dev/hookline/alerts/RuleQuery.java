@@ -70,7 +70,7 @@ public final class RuleQuery {
       WHERE _minute IN {_minutes:Array(Int64)} AND sipHash64(subject) %% {_slices:UInt32} = {_slice:UInt32}
       ORDER BY _millis, subject, %s, cause, %s""";
 
-  private final Rule rule;
+  private final AlertRule rule;
   private final MessageFactory factory;
   private final ClickHouseClient clickhouse;
   private final ApplicationProgress application = ApplicationProgress.load();
@@ -86,7 +86,7 @@ public final class RuleQuery {
    * @throws RuleException if the rule is invalid
    * @throws ClickHouseException if ClickHouse does not respond
    */
-  public RuleQuery(Rule rule, AlertConfig config, ClickHouseClient clickhouse) {
+  public RuleQuery(AlertRule rule, AlertConfig config, ClickHouseClient clickhouse) {
     this.rule = rule;
     this.clickhouse = clickhouse;
     rule.require(
@@ -152,7 +152,7 @@ public final class RuleQuery {
   }
 
   /** Returns the rule that this query runs. */
-  public Rule rule() {
+  public AlertRule rule() {
     return rule;
   }
 

@@ -89,7 +89,7 @@ class MessageFactoryTest {
     DestinationConfig destination = Settings.of(DestinationConfig.class, Map.of());
     Message message =
         new MessageFactory(
-                Rule.read(rule), destination, BodyTemplate.load("template", "json", directory))
+                AlertRule.read(rule), destination, BodyTemplate.load("template", "json", directory))
             .create("acme", row, null);
 
     assertThat(message.text())
@@ -110,7 +110,7 @@ class MessageFactoryTest {
     row.putArray("labels").add(title);
     MessageFactory factory =
         new MessageFactory(
-            Rule.read(rule),
+            AlertRule.read(rule),
             Settings.of(DestinationConfig.class, Map.of("fields", Map.of("routing_key", "k"))),
             BodyTemplate.load("template", template, directory));
     return JSON.readTree(factory.create("acme", row.put("cause", "c"), null).body());

@@ -28,7 +28,7 @@ public final class EventKeyMatcher {
 
   /** Reads the keys of the imported events that happened since a time. */
   static EventKeyMatcher importedSince(
-      ClickHouseClient clickHouse, String org, EventKeys keys, Instant since) {
+      ClickHouseClient clickHouse, String org, EventKeyReader keys, Instant since) {
     Sql importedKeys =
         Sql.of(IMPORTED_KEYS)
             .bind("org", org)

@@ -15,18 +15,30 @@ import java.util.function.Consumer;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
-/**
- * Sends one delivery at a time, and retries until the gateway acknowledges it.
- *
- * @param gateway its base address, such as {@code http://127.0.0.1:8080}
- */
-public record GatewaySender(URI gateway, Secret secret, Sleeper sleeper, Consumer<String> log)
-    implements Consumer<OutgoingDelivery> {
+/** Sends one delivery at a time, and retries until the gateway acknowledges it. */
+public final class GatewaySender implements Consumer<OutgoingDelivery> {
 
   /** With a backoff of 1, 2, 4 … seconds: eight minutes. */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final URI gateway;
+  private final Secret secret;
+  private final Sleeper sleeper;
+  private final Consumer<String> log;
+
+  /**
+   * Stores the arguments without contacting any server.
+   *
+   * @param gateway its base address, such as {@code http://127.0.0.1:8080}
+   */
+  public GatewaySender(URI gateway, Secret secret, Sleeper sleeper, Consumer<String> log) {
+    this.gateway = gateway;
+    this.secret = secret;
+    this.sleeper = sleeper;
+    this.log = log;
+  }
 
   @Override
   public void accept(OutgoingDelivery delivery) {

@@ -54,11 +54,11 @@ record GitLabHook(
   private static List<GitLabHook> list(
       GitLabApi api, String owner, String org, Consumer<String> errors) {
     List<GitLabHook> hooks = new ArrayList<>();
-    Hook.catchPermanentError(
+    GitHubHook.catchPermanentError(
         errors,
         () ->
             api.list(owner + "/hooks")
-                .filter(hook -> Hook.pointsAt(GitLabProvider.NAME, org, hook))
+                .filter(hook -> GitHubHook.pointsAt(GitLabProvider.NAME, org, hook))
                 .forEach(hook -> hooks.add(of(owner, hook))));
     return hooks;
   }

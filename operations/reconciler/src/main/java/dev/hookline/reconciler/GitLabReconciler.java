@@ -51,9 +51,9 @@ public final class GitLabReconciler {
    * @param projects whose own hooks are always checked
    * @param job is awaited first, because a delivery that timed out may still be in Kafka
    */
-  public Reconciler.Result run(List<String> projects, JobWait job) throws InterruptedException {
+  public ReconcileResult run(List<String> projects, JobWait job) throws InterruptedException {
     ping();
-    Instant until = api.now().minus(ListedDelivery.GRACE);
+    Instant until = api.now().minus(GitHubDelivery.GRACE);
     job.await();
     for (GitLabHook hook : GitLabHook.find(api, org, projects, problems::add)) {
       try {
@@ -66,7 +66,7 @@ public final class GitLabReconciler {
         }
       }
     }
-    return new Reconciler.Result(compared, sent.size(), problems);
+    return new ReconcileResult(compared, sent.size(), problems);
   }
 
   /** Reads GitLab's time, and ends the run if GitLab is down. */
@@ -112,7 +112,7 @@ public final class GitLabReconciler {
 
   private void recover(HookLog log, List<GitLabDelivery> batch) {
     compared += batch.size();
-    List<GitLabDelivery> missing = new GitLabArrivals(writer, org).missing(batch);
+    List<GitLabDelivery> missing = new GitLabArrivalChecker(writer, org).missing(batch);
     // A delivery that an earlier run could not send may have been resent by hand, with another id.
     Set<String> arrived = new HashSet<>(log.missingSince(Instant.EPOCH));
     missing.forEach(delivery -> arrived.remove(delivery.eventId()));

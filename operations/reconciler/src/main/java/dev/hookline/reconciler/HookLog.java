@@ -17,7 +17,23 @@ import java.util.function.Consumer;
  * Reads and writes one hook's reconciliation state. The tables are append-only. So a reconciler may
  * be killed at any point, and several may run at once.
  */
-record HookLog(ClickHouseClient writer, String org, String source, String hook) {
+final class HookLog {
+
+  private final ClickHouseClient writer;
+  private final String org;
+  private final String source;
+  private final String hook;
+
+  HookLog(ClickHouseClient writer, String org, String source, String hook) {
+    this.writer = writer;
+    this.org = org;
+    this.source = source;
+    this.hook = hook;
+  }
+
+  String hook() {
+    return hook;
+  }
 
   /** A delivery in a provider's list. */
   interface Entry {

@@ -42,7 +42,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     assertThat(reconcileAfter(9).compared()).as("too recent").isZero();
     store(storedAfterTimeout);
 
-    assertThat(reconcileAfter(2)).isEqualTo(new Reconciler.Result(129, 1, List.of()));
+    assertThat(reconcileAfter(2)).isEqualTo(new ReconcileResult(129, 1, List.of()));
     assertThat(reconcileAfter(1).redelivered()).isZero();
     assertThat(completeness())
         .extracting("until", "missing", "redelivered")
@@ -63,7 +63,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     gitlab.log("groups/acme/hooks/8", push(2), "503");
     gitlab.log("groups/acme/hooks/8", push(3), "503");
 
-    assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(6, 1, List.of()));
+    assertThat(reconcileAfter(11)).isEqualTo(new ReconcileResult(6, 1, List.of()));
   }
 
   @Test
@@ -76,7 +76,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     gitlab.log(HOOK, push(1), "503");
     gitlab.log(HOOK, push(2), "503");
 
-    assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(2, 1, List.of()));
+    assertThat(reconcileAfter(11)).isEqualTo(new ReconcileResult(2, 1, List.of()));
   }
 
   @Test
@@ -88,7 +88,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     byte[] body = imported.replace("ada@acme.example", start.toString()).getBytes(UTF_8);
     store(new OutgoingDelivery("gitlab", org, "push", "import:1:a", "", "application/json", body));
 
-    assertThat(reconcileAfter(11)).isEqualTo(new Reconciler.Result(2, 1, List.of()));
+    assertThat(reconcileAfter(11)).isEqualTo(new ReconcileResult(2, 1, List.of()));
   }
 
   @Test
@@ -106,7 +106,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     store(resentByHand);
     gateway = this::store;
 
-    assertThat(reconcileAfter(1)).isEqualTo(new Reconciler.Result(3, 1, List.of()));
+    assertThat(reconcileAfter(1)).isEqualTo(new ReconcileResult(3, 1, List.of()));
     assertThat(completeness().until()).isAfter(start);
   }
 
@@ -134,7 +134,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     gitlab.log(HOOK, push(2), "202");
     gitlab.log(HOOK, push(3), "200"); // the login page of a proxy
 
-    Reconciler.Result result = reconcileAfter(11);
+    ReconcileResult result = reconcileAfter(11);
 
     assertThat(result.redelivered()).isOne();
     assertThat(result.problems()).singleElement().asString().contains("2 deliveries");
@@ -183,7 +183,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     return true;
   }
 
-  private Reconciler.Result reconcileAfter(long minutes) throws InterruptedException {
+  private ReconcileResult reconcileAfter(long minutes) throws InterruptedException {
     api.sleep(Duration.ofMinutes(minutes));
     ApiConfig.GitLab config =
         Settings.of(

@@ -1,7 +1,7 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.DestinationConfig;
-import dev.hookline.alerts.Rule;
 import dev.hookline.alerts.RuleException;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -54,7 +54,7 @@ public final class RuleRunner implements PeriodicTask {
   private final WorkerConfig config;
   private final Outbox outbox;
   private final ClickHouseClient clickhouse;
-  private final CompleteUntil completeness;
+  private final CompletenessTracker completeness;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private final Map<Path, Map<String, RuleStatus>> statusesByOrganisation = new HashMap<>();
   private final Map<RuleQuery, Map<String, RuleInputs>> lastInputs = new HashMap<>();
@@ -73,7 +73,7 @@ public final class RuleRunner implements PeriodicTask {
     this.config = config;
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
-    completeness = new CompleteUntil(config, outbox, clickhouse);
+    completeness = new CompletenessTracker(config, outbox, clickhouse);
   }
 
   /**
@@ -124,7 +124,7 @@ public final class RuleRunner implements PeriodicTask {
     RuleStatus run(Path file) {
       String name = file.getFileName().toString();
       try {
-        Rule rule = Rule.read(file);
+        AlertRule rule = AlertRule.read(file);
         name = rule.name();
         rule.require("rule", names.add(name), "is also the name in another file; change one");
         DestinationConfig destination = config.destinations().get(rule.destination());
@@ -146,7 +146,7 @@ public final class RuleRunner implements PeriodicTask {
       }
     }
 
-    private RuleStatus stop(Rule rule) {
+    private RuleStatus stop(AlertRule rule) {
       if (!rule.backfills()) {
         outbox.stopRule(rule.name());
       }
@@ -158,7 +158,7 @@ public final class RuleRunner implements PeriodicTask {
     /** Returns the status of the last organisation for which the rule is not running, if any. */
     private RuleStatus runForEachOrganisation(Path file) {
       RuleQuery query = queries.get(file);
-      Rule rule = query.rule();
+      AlertRule rule = query.rule();
       if (!hasOrganisations && rule.org().isEmpty()) {
         organisations = RuleQuery.organisations(clickhouse, organisations);
         hasOrganisations = true;
@@ -204,7 +204,7 @@ public final class RuleRunner implements PeriodicTask {
     }
 
     private RuleStatus insert(RuleQuery query, String org, Instant until) {
-      Rule rule = query.rule();
+      AlertRule rule = query.rule();
       if (tableVersions == null) {
         tableVersions = RuleInputs.tableVersions(clickhouse);
       }
@@ -239,7 +239,7 @@ public final class RuleRunner implements PeriodicTask {
         .toList();
   }
 
-  private static RuleStatus running(Rule rule) {
+  private static RuleStatus running(AlertRule rule) {
     return new RuleStatus(rule.name(), "running", "sends to " + rule.destination());
   }
 

@@ -90,7 +90,7 @@ public final class HttpDestination implements Destination {
             .build();
     boolean publicOnly = config.network() == DestinationConfig.Network.PUBLIC;
     return PoolingHttpClientConnectionManagerBuilder.create()
-        .setDnsResolver(publicOnly ? new PublicAddresses(dns) : dns)
+        .setDnsResolver(publicOnly ? new PublicDnsResolver(dns) : dns)
         .setConnectionFactory(
             ManagedHttpClientConnectionFactory.builder().http1Config(headerLimits).build())
         .setMaxConnTotal(config.concurrency())

@@ -22,21 +22,38 @@ import org.eclipse.jgit.lib.ObjectId;
 /**
  * Sends the commits of a clone's default branch and tags, and then the tags and the branch's tip.
  * In that order, a killed import leaves no deployment without its commits.
- *
- * @param org the organisation in Hookline
- * @param gateway sends a delivery, and blocks until the gateway has accepted it
- * @param warnings receives each skipped tag
- * @param progress receives the current step
  */
-public record GitImport(
-    GitClone git,
-    String org,
-    Consumer<OutgoingDelivery> gateway,
-    Consumer<String> warnings,
-    Consumer<String> progress) {
+public final class GitImport {
 
   /** A body of this size is stored, and fits the lowest {@code kafka.maxRecordSize}. */
   private static final int MAX_BODY_BYTES = 890 * 1024;
+
+  private final GitClone git;
+  private final String org;
+  private final Consumer<OutgoingDelivery> gateway;
+  private final Consumer<String> warnings;
+  private final Consumer<String> progress;
+
+  /**
+   * Stores the arguments without contacting any server.
+   *
+   * @param org the organisation in Hookline
+   * @param gateway sends a delivery, and blocks until the gateway has accepted it
+   * @param warnings receives each skipped tag
+   * @param progress receives the current step
+   */
+  public GitImport(
+      GitClone git,
+      String org,
+      Consumer<OutgoingDelivery> gateway,
+      Consumer<String> warnings,
+      Consumer<String> progress) {
+    this.git = git;
+    this.org = org;
+    this.gateway = gateway;
+    this.warnings = warnings;
+    this.progress = progress;
+  }
 
   /**
    * What the clone has, and how much of it was sent.
@@ -100,7 +117,7 @@ public record GitImport(
     List<ObjectId> missing =
         commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
     int sent = 0;
-    for (List<ObjectId> batch : Batches.of(missing)) {
+    for (List<ObjectId> batch : BatchSplitter.of(missing)) {
       progress.accept(sent + " of " + missing.size() + " commits sent");
       List<ObjectNode> commits = new ArrayList<>();
       for (ObjectId commit : batch) {
@@ -142,7 +159,7 @@ public record GitImport(
         object("type", type, "repository", repository).setAll(fields.apply(elements));
     byte[] body = event.toString().getBytes(UTF_8);
     int size = elements.size();
-    if (size > Batches.MAX_SIZE || (size > 1 && body.length > MAX_BODY_BYTES)) {
+    if (size > BatchSplitter.MAX_SIZE || (size > 1 && body.length > MAX_BODY_BYTES)) {
       send(type, elements.subList(0, size / 2), fields);
       send(type, elements.subList(size / 2, size), fields);
     } else {

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.importer.host.Commits;
+import dev.hookline.importer.host.CommitCache;
 import dev.hookline.model.ChangedPaths;
 import dev.hookline.model.Limits;
 import dev.hookline.model.Push;
@@ -106,7 +106,7 @@ public final class CommitFetcher {
           .limit(limit)
           .toList();
     } catch (ApiException e) {
-      if (!Commits.isGone(e)) {
+      if (!CommitCache.isGone(e)) {
         throw e;
       }
       return List.of();
@@ -118,9 +118,9 @@ public final class CommitFetcher {
     for (JsonNode commit : fetched) {
       ChangedPaths paths = new ChangedPaths(fetched.size());
       commit.path("files").findValuesAsText("filename").forEach(paths::add);
-      commits.add(Commits.toPayload(commit).setAll(object("modified", paths.toList())));
+      commits.add(CommitCache.toPayload(commit).setAll(object("modified", paths.toList())));
     }
-    Commits.truncateMessages(commits);
+    CommitCache.truncateMessages(commits);
     // With its name, the event would overwrite what newer webhooks say about the repository.
     ObjectNode repository =
         object(

@@ -5,9 +5,9 @@ import static dev.hookline.reconciler.api.ApiFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.importer.ImportPlan;
-import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.MissingEventSender;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import dev.hookline.reconciler.api.ApiException;
 import dev.hookline.reconciler.api.GitHubApi;
 import java.time.Instant;
@@ -74,7 +74,7 @@ public final class GitHubImport {
     for (List<StepKind> phase :
         List.of(DELIVERY, CONVERSATIONS, RUNS, jobs ? JOBS : List.<StepKind>of())) {
       for (String name : names) {
-        Function<MissingEvents, RepositoryEvents> open =
+        Function<MissingEventSender, RepositoryEvents> open =
             events ->
                 new RepositoryEvents(
                     api,
@@ -93,7 +93,7 @@ public final class GitHubImport {
       }
     }
     return new ImportPlan(
-        new EventKeys(GitHubProvider.NAME),
+        new EventKeyReader(GitHubProvider.NAME),
         api.now(),
         api.deliveryRetention(),
         steps,
@@ -117,13 +117,13 @@ public final class GitHubImport {
     }
   }
 
-  private static void teams(GitHubApi api, MissingEvents events) {
+  private static void teams(GitHubApi api, MissingEventSender events) {
     for (JsonNode team : api.list(api.organisation() + "/teams").toList()) {
       events.step().attempt("team " + team.path("slug").asText(), () -> members(api, team, events));
     }
   }
 
-  private static void members(GitHubApi api, JsonNode team, MissingEvents events) {
+  private static void members(GitHubApi api, JsonNode team, MissingEventSender events) {
     api.list(api.organisation() + "/teams/" + text(team, "/slug") + "/members")
         .forEach(
             member ->

@@ -10,7 +10,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.graph.PullRequestHistory;
-import dev.hookline.importer.host.Commits;
+import dev.hookline.importer.host.CommitCache;
 import dev.hookline.importer.host.PullRequestBranches;
 import dev.hookline.importer.host.PushEvents;
 import dev.hookline.importer.host.PushSource;
@@ -99,7 +99,7 @@ record GitHubPushSource(RepositoryEvents repository) implements PushSource {
 
   @Override
   public ObjectNode toPayload(JsonNode commit) {
-    return Commits.toPayload(commit);
+    return CommitCache.toPayload(commit);
   }
 
   @Override
@@ -139,7 +139,7 @@ record GitHubPushSource(RepositoryEvents repository) implements PushSource {
   }
 
   static ObjectNode push(String ref, String after, Instant at, List<ObjectNode> commits) {
-    Commits.truncateMessages(commits);
+    CommitCache.truncateMessages(commits);
     commits.forEach(commit -> commit.put("distinct", true));
     JsonNode time = commits.isEmpty() ? object("timestamp", at) : commits.get(commits.size() - 1);
     return object(

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.importer.host.Commits;
+import dev.hookline.importer.host.CommitCache;
 import dev.hookline.model.Limits;
 import dev.hookline.provider.github.GitHubCommitParents;
 import dev.hookline.provider.github.GitHubProvider;
@@ -147,11 +147,11 @@ public final class ParentFetcher {
       while (!isOldEnough && commits.size() < Limits.MAX_COMMITS && log.hasNext()) {
         JsonNode commit = log.next();
         commits.add(
-            Commits.toPayload(commit).put("committed_at", commit.at(COMMITTED_AT).asText("")));
+            CommitCache.toPayload(commit).put("committed_at", commit.at(COMMITTED_AT).asText("")));
         isOldEnough = isBefore(commit, COMMITTED_AT, deployment.since().minus(MARGIN));
       }
     } catch (ApiException e) {
-      if (!Commits.isGone(e)) {
+      if (!CommitCache.isGone(e)) {
         throw e;
       }
     }
@@ -159,7 +159,7 @@ public final class ParentFetcher {
   }
 
   private void send(GuessedDeployment deployment, List<ObjectNode> commits) {
-    Commits.truncateMessages(commits);
+    CommitCache.truncateMessages(commits);
     // With its name, the event would overwrite what newer webhooks say about the repository.
     String payload =
         object("repository", object("id", deployment.repoId()), "commits", commits).toString();

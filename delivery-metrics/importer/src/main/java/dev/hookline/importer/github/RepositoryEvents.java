@@ -5,7 +5,7 @@ import static dev.hookline.reconciler.api.ApiFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.MissingEventSender;
 import dev.hookline.importer.host.RepositoryStep;
 import dev.hookline.reconciler.api.ApiException;
 import dev.hookline.reconciler.api.GitHubApi;
@@ -27,7 +27,7 @@ record RepositoryEvents(
     GitHubApi api,
     JsonNode repository,
     Instant start,
-    MissingEvents events,
+    MissingEventSender events,
     PullRequestSummaries pullRequests)
     implements RepositoryStep {
 

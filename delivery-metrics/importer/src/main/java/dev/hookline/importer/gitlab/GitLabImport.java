@@ -9,7 +9,7 @@ import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.host.PullRequestBranches;
 import dev.hookline.importer.host.PushEvents;
 import dev.hookline.provider.gitlab.GitLabProvider;
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import dev.hookline.reconciler.api.GitLabApi;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class GitLabImport {
       }
     }
     return new ImportPlan(
-        new EventKeys(GitLabProvider.NAME),
+        new EventKeyReader(GitLabProvider.NAME),
         api.now(),
         api.deliveryRetention(),
         steps,

@@ -7,7 +7,7 @@ import static dev.hookline.reconciler.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.importer.host.Commits;
+import dev.hookline.importer.host.CommitCache;
 import dev.hookline.importer.host.PushSource;
 import dev.hookline.importer.host.RepositoryStep;
 import dev.hookline.provider.gitlab.GitLabProvider;
@@ -144,7 +144,7 @@ final class GitLabPushSource implements PushSource {
 
   @Override
   public void emit(PushSource.Push push, List<ObjectNode> commits) {
-    Commits.truncateMessages(commits);
+    CommitCache.truncateMessages(commits);
     ObjectNode payload =
         object(
             "ref",

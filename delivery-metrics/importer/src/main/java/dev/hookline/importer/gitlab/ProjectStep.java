@@ -7,7 +7,7 @@ import static dev.hookline.reconciler.api.ApiFields.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.MissingEventSender;
 import dev.hookline.importer.host.GraphQl;
 import dev.hookline.importer.host.RepositoryStep;
 import dev.hookline.reconciler.api.ApiException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param project as the API shows it now
  */
-record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEvents events)
+record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventSender events)
     implements RepositoryStep {
   private static final String PAGE = "/data/project/page";
 

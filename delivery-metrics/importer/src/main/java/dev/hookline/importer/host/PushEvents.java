@@ -31,7 +31,7 @@ public final class PushEvents {
   private final RepositoryStep repository;
   private final PullRequestBranches pullRequests;
   private final Instant since;
-  private final Commits commits;
+  private final CommitCache commits;
   private final List<Push> pushes = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
   private final Set<String> seenOnDefaultBranch = new HashSet<>();
@@ -41,7 +41,7 @@ public final class PushEvents {
     this.repository = source.repository();
     this.since = since;
     this.pullRequests = pullRequests;
-    this.commits = new Commits(source);
+    this.commits = new CommitCache(source);
   }
 
   /**

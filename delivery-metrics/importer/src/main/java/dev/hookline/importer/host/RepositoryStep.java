@@ -2,7 +2,7 @@ package dev.hookline.importer.host;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.MissingEventSender;
 import dev.hookline.importer.StepRun;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ public interface RepositoryStep {
   Instant start();
 
   /** Returns the receiver of the repository's events. */
-  MissingEvents events();
+  MissingEventSender events();
 
   /** Returns the time before which unchanged objects are left out. */
   default Instant since() {

@@ -9,10 +9,10 @@ import static dev.hookline.reconciler.api.ApiFields.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.importer.ImportPlan;
-import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.MissingEventSender;
 import dev.hookline.provider.jira.JiraKeys;
 import dev.hookline.provider.jira.JiraProvider;
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,9 +40,9 @@ public final class JiraImport {
 
   private final JiraApi api;
   private final Map<String, JsonNode> statuses;
-  private final MissingEvents events;
+  private final MissingEventSender events;
 
-  private JiraImport(JiraApi api, Map<String, JsonNode> statuses, MissingEvents events) {
+  private JiraImport(JiraApi api, Map<String, JsonNode> statuses, MissingEventSender events) {
     this.api = api;
     this.statuses = statuses;
     this.events = events;
@@ -66,7 +66,7 @@ public final class JiraImport {
               events -> new JiraImport(api, statuses, events).emitProject(project, since)));
     }
     return new ImportPlan(
-        new EventKeys(JiraProvider.NAME),
+        new EventKeyReader(JiraProvider.NAME),
         api.now(),
         REDELIVERY_WINDOW,
         steps,

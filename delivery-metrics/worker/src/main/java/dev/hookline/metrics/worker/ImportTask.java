@@ -27,14 +27,7 @@ import org.slf4j.LoggerFactory;
  * Imports a connected GitHub or GitLab: everything at first, then what has changed. An import is
  * due after the interval, and a full one after each {@code hookline connect}.
  */
-record ImportTask(
-    ApiConnection connection,
-    ConnectionStore journals,
-    Importer importer,
-    JobWait job,
-    Duration interval,
-    Clock clock)
-    implements PeriodicTask {
+final class ImportTask implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -48,6 +41,28 @@ record ImportTask(
    * delivery of the past, such as a ping, would leave the last days to a reconcile that never runs.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
+
+  private final ApiConnection connection;
+  private final ConnectionStore journals;
+  private final Importer importer;
+  private final JobWait job;
+  private final Duration interval;
+  private final Clock clock;
+
+  ImportTask(
+      ApiConnection connection,
+      ConnectionStore journals,
+      Importer importer,
+      JobWait job,
+      Duration interval,
+      Clock clock) {
+    this.connection = connection;
+    this.journals = journals;
+    this.importer = importer;
+    this.job = job;
+    this.interval = interval;
+    this.clock = clock;
+  }
 
   @Override
   public void runOnce() throws InterruptedException {

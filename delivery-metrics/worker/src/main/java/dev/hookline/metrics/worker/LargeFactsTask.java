@@ -4,7 +4,14 @@ import dev.hookline.factstore.FactStore;
 import dev.hookline.worker.PeriodicTask;
 
 /** Updates the large scopes, and warns if the daily check of the facts has found a fault. */
-record LargeFactsTask(FactStore facts) implements PeriodicTask {
+final class LargeFactsTask implements PeriodicTask {
+
+  private final FactStore facts;
+
+  LargeFactsTask(FactStore facts) {
+    this.facts = facts;
+  }
+
   @Override
   public void runOnce() {
     facts.updateLarge();

@@ -3,7 +3,7 @@ package dev.hookline.metrics.worker;
 import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.alerts.Rule;
+import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.Message;
@@ -159,7 +159,8 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
   /** Runs the rule as a new worker would at a time in Berlin, and stores its messages. */
   private List<String> remindersAt(String time) throws IOException {
     Instant at = inBerlin(time);
-    Rule rule = Rule.read(Files.writeString(directory.resolve("review.sql"), reviewRuleAt(at)));
+    AlertRule rule =
+        AlertRule.read(Files.writeString(directory.resolve("review.sql"), reviewRuleAt(at)));
     WorkerConfig config = config("slack");
     List<Message> messages = new ArrayList<>();
     new RuleQuery(rule, config.alerts(), config.clickhouse().auditor())

@@ -4,7 +4,7 @@ import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.connect.ConnectSecretCommand;
-import dev.hookline.cli.connect.Connection;
+import dev.hookline.cli.connect.ConnectSession;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
@@ -38,7 +38,7 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
    * A second run keeps the stored server and token. The stored token never goes to another server.
    */
   @Override
-  protected ObjectNode sections(Connection connection) {
+  protected ObjectNode sections(ConnectSession connection) {
     Optional<Secret> givenToken =
         Optional.ofNullable(context.environment().get(TOKEN_VARIABLE))
             .filter(text -> !text.isBlank())

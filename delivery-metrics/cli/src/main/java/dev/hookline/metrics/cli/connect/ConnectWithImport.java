@@ -2,7 +2,7 @@ package dev.hookline.metrics.cli.connect;
 
 import dev.hookline.cli.connect.ConnectGitHubCommand;
 import dev.hookline.cli.connect.ConnectSecretCommand;
-import dev.hookline.cli.connect.Connection;
+import dev.hookline.cli.connect.ConnectSession;
 import dev.hookline.config.Secret;
 import java.net.URI;
 import java.time.Duration;
@@ -29,7 +29,7 @@ public final class ConnectWithImport {
   static final class GitHub extends ConnectGitHubCommand {
     @Override
     protected OptionalInt connectWithToken(
-        Connection connection, URI api, String owner, Secret token, Duration timeout)
+        ConnectSession connection, URI api, String owner, Secret token, Duration timeout)
         throws InterruptedException {
       return OptionalInt.of(new TokenSetup(connection, api, owner).run(token, timeout));
     }

@@ -4,7 +4,7 @@ import static dev.hookline.clients.JsonObjects.object;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.connect.Connection;
+import dev.hookline.cli.connect.ConnectSession;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -24,7 +24,17 @@ import java.util.Optional;
  * Connects GitHub with a token and without webhooks. The worker imports, and the command shows its
  * progress.
  */
-record TokenSetup(Connection connection, URI api, String owner) {
+final class TokenSetup {
+
+  private final ConnectSession connection;
+  private final URI api;
+  private final String owner;
+
+  TokenSetup(ConnectSession connection, URI api, String owner) {
+    this.connection = connection;
+    this.api = api;
+    this.owner = owner;
+  }
 
   int run(Secret token, Duration timeout) throws InterruptedException {
     Terminal terminal = connection.terminal();
@@ -84,7 +94,7 @@ record TokenSetup(Connection connection, URI api, String owner) {
   }
 
   private Optional<String> failure() {
-    var tasks = Connection.get(connection.installation().worker().orElseThrow(), "/tasks");
+    var tasks = ConnectSession.get(connection.installation().worker().orElseThrow(), "/tasks");
     if (tasks.isMissingNode()) {
       return Optional.of("The worker does not respond");
     }

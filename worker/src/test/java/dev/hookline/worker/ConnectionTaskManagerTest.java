@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which tasks run. Without the writer's password, each one fails before its first request. */
-class ConnectionTasksTest {
+class ConnectionTaskManagerTest {
 
   private static final Path SETTINGS =
       Path.of(System.getProperty("hookline.root"), "conf/worker.yaml");
@@ -24,7 +24,7 @@ class ConnectionTasksTest {
   @Test
   void theTasksFollowTheFiles() throws IOException {
     Path file = Files.createDirectory(directory.resolve("connections")).resolve("acme.gitlab.yaml");
-    try (ConnectionTasks tasks = tasks()) {
+    try (ConnectionTaskManager tasks = tasks()) {
       Files.writeString(file, WEBHOOK);
       assertThat(names(tasks)).isEmpty();
       assertThat(tasks.warning()).isEmpty();
@@ -46,7 +46,7 @@ class ConnectionTasksTest {
     Files.createSymbolicLink(
         mount.resolve("other.github.yaml"), Path.of("..data/other.github.yaml"));
 
-    try (ConnectionTasks tasks = tasks()) {
+    try (ConnectionTaskManager tasks = tasks()) {
       assertThat(names(tasks)).containsExactly("reconcile-other");
       List<TaskRunner> runners = tasks.runners().toList();
       tasks.runOnce();
@@ -54,15 +54,15 @@ class ConnectionTasksTest {
     }
   }
 
-  private ConnectionTasks tasks() {
+  private ConnectionTaskManager tasks() {
     Map<String, String> environment = new HashMap<>();
     environment.put("HOOKLINE_ANALYST_PASSWORD", "unused");
     environment.put("HOOKLINE_CONNECTIONS", directory.resolve("connections").toString());
     WorkerConfig config = WorkerConfig.load(SETTINGS, environment);
-    return new ConnectionTasks(config, environment, WorkerPlugin.NONE, () -> {});
+    return new ConnectionTaskManager(config, environment, WorkerPlugin.NONE, () -> {});
   }
 
-  private static List<String> names(ConnectionTasks tasks) {
+  private static List<String> names(ConnectionTaskManager tasks) {
     tasks.runOnce();
     return tasks.runners().map(runner -> runner.status().name()).sorted().toList();
   }

@@ -10,7 +10,14 @@ import org.apache.hc.client5.http.DnsResolver;
  * Rejects host names that resolve to a non-public address. The client connects to exactly the
  * addresses that were checked.
  */
-record PublicAddresses(DnsResolver dns) implements DnsResolver {
+final class PublicDnsResolver implements DnsResolver {
+
+  private final DnsResolver dns;
+
+  PublicDnsResolver(DnsResolver dns) {
+    this.dns = dns;
+  }
+
   @Override
   public InetAddress[] resolve(String host) throws UnknownHostException {
     InetAddress[] addresses = dns.resolve(host);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PayloadRetentionIT {
+class PayloadRetentionTaskIT {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -90,7 +90,7 @@ class PayloadRetentionIT {
 
     try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
-      new PayloadRetention(counted, erasures, Duration.ofDays(30), CLOCK).runOnce();
+      new PayloadRetentionTask(counted, erasures, Duration.ofDays(30), CLOCK).runOnce();
       assertThat(proxy.rowsRead()).isLessThan(10_000);
     }
   }
@@ -138,7 +138,8 @@ class PayloadRetentionIT {
 
   /** Runs two rounds in a row, as two workers would. */
   private void expire() {
-    PayloadRetention task = new PayloadRetention(writer, erasures, Duration.ofDays(30), CLOCK);
+    PayloadRetentionTask task =
+        new PayloadRetentionTask(writer, erasures, Duration.ofDays(30), CLOCK);
     task.runOnce();
     task.runOnce();
     await().atMost(Duration.ofMinutes(2)).until(() -> mutations("NOT is_done") == 0);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/read/alerts.md#write-a-rule
  * describes it.
  */
-public final class Rule {
+public final class AlertRule {
   /** The maximum of {@code expire}. The outbox keeps the ids of sent messages much longer. */
   private static final Duration MAX_EXPIRY = Duration.ofDays(7);
 
@@ -33,7 +33,7 @@ public final class Rule {
   private final Map<String, Integer> lineOf = new HashMap<>();
   private int queryLine = 1;
 
-  private Rule(Path file, String content) {
+  private AlertRule(Path file, String content) {
     this.file = file;
     sql = content.replace("\uFEFF", "").replaceFirst(";\\s*\\z", "");
     for (String line :
@@ -78,12 +78,12 @@ public final class Rule {
    *
    * @throws RuleException if it cannot be read, or its header is invalid
    */
-  public static Rule read(Path file) {
+  public static AlertRule read(Path file) {
     try {
       if (Files.size(file) > MAX_FILE_BYTES) {
         throw new RuleException(file, 1, "is over 64 KiB; move a part of the query into a view");
       }
-      return new Rule(file, Files.readString(file));
+      return new AlertRule(file, Files.readString(file));
     } catch (IOException e) {
       throw new RuleException(file, 1, "cannot be read as UTF-8 text: " + e);
     }

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * @param path in the API
  * @param createdAt the epoch if GitHub does not report it
  */
-record Hook(String name, String path, Instant createdAt) {
+record GitHubHook(String name, String path, Instant createdAt) {
 
   /**
    * Finds the hooks. The hooks of each repository cost a request, so they are searched only if
@@ -27,9 +27,9 @@ record Hook(String name, String path, Instant createdAt) {
    *
    * @param problems receives a line for each inactive hook and each inaccessible repository
    */
-  static List<Hook> find(
+  static List<GitHubHook> find(
       GitHubApi api, String org, List<String> repositories, Consumer<String> problems) {
-    List<Hook> hooks = new ArrayList<>();
+    List<GitHubHook> hooks = new ArrayList<>();
     // A token often has permission for one kind of hook only.
     List<String> errors = new ArrayList<>();
     catchPermanentError(
@@ -39,7 +39,7 @@ record Hook(String name, String path, Instant createdAt) {
           errors::add,
           () -> {
             if (pointsAt(GitHubProvider.NAME, org, api.get("/app/hook/config"))) {
-              hooks.add(new Hook("app", "/app/hook", Instant.EPOCH));
+              hooks.add(new GitHubHook("app", "/app/hook", Instant.EPOCH));
             }
           });
     }
@@ -58,16 +58,16 @@ record Hook(String name, String path, Instant createdAt) {
     return hooks;
   }
 
-  private static List<Hook> list(
+  private static List<GitHubHook> list(
       GitHubApi api, String owner, String org, Consumer<String> problems) {
-    List<Hook> hooks = new ArrayList<>();
+    List<GitHubHook> hooks = new ArrayList<>();
     for (JsonNode hook :
         api.list(owner + "/hooks")
             .filter(found -> pointsAt(GitHubProvider.NAME, org, found.path("config")))
             .toList()) {
       String name = Long.toString(id(hook, "/id"));
       if (hook.path("active").asBoolean()) {
-        hooks.add(new Hook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
+        hooks.add(new GitHubHook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
       } else {
         problems.accept(
             "hook %s of %s is inactive; activate it, then run 'hookline import github'"

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * Finds out which of GitLab's deliveries are stored. The job cannot deduplicate a recovered event
  * against its original, because their ids differ.
  */
-record GitLabArrivals(ClickHouseClient clickHouse, String org) {
+final class GitLabArrivalChecker {
   /** For clock skew, and for the time between the deliveries of one event to two hooks. */
   private static final Duration TOLERANCE = Duration.ofMinutes(15);
 
-  private static final EventKeys KEYS = new EventKeys(GitLabProvider.NAME);
+  private static final EventKeyReader KEYS = new EventKeyReader(GitLabProvider.NAME);
 
   private static final String STORED_IDS =
       """
@@ -39,6 +39,14 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
       WHERE org = {org:String} AND source = 'gitlab' AND event_type = {type:String} AND repo_id = {project:UInt64}
           AND received_at BETWEEN {since:DateTime64(3, 'UTC')} AND {until:DateTime64(3, 'UTC')}""";
 
+  private final ClickHouseClient clickHouse;
+  private final String org;
+
+  GitLabArrivalChecker(ClickHouseClient clickHouse, String org) {
+    this.clickHouse = clickHouse;
+    this.org = org;
+  }
+
   private record Stored(@Nullable String payload, long firstKey) {}
 
   /**
@@ -49,7 +57,7 @@ record GitLabArrivals(ClickHouseClient clickHouse, String org) {
         Sql.of(STORED_IDS)
             .bind("org", org)
             .bind("since", batch.get(0).deliveredAt().minus(TOLERANCE))
-            .bind("ids", batch.stream().flatMap(GitLabArrivals::ids).toList());
+            .bind("ids", batch.stream().flatMap(GitLabArrivalChecker::ids).toList());
     Set<String> stored = new HashSet<>(clickHouse.strings(storedIds));
     return batch.stream()
         .filter(delivery -> ids(delivery).noneMatch(stored::contains))

@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** The commits of a repository that were read so far, with their real parents. */
-public final class Commits {
+public final class CommitCache {
   /** Keeps a payload far below the gateway's limit. */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
   private final PushSource source;
   private final Map<String, ObjectNode> bySha = new HashMap<>();
 
-  Commits(PushSource source) {
+  CommitCache(PushSource source) {
     this.source = source;
   }
 

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * payload_expired}, by which the audit tells such a row from a damaged one. A column TTL could not
  * set that mark, and would need a migration for each change of the setting.
  */
-final class PayloadRetention implements PeriodicTask {
+final class PayloadRetentionTask implements PeriodicTask {
 
   /** Short, because a restore or a replay writes old payloads again. */
   static final Duration INTERVAL = Duration.ofMinutes(10);
@@ -49,7 +49,8 @@ final class PayloadRetention implements PeriodicTask {
   private final Duration retention;
   private final Clock clock;
 
-  PayloadRetention(ClickHouseClient writer, Erasures erasures, Duration retention, Clock clock) {
+  PayloadRetentionTask(
+      ClickHouseClient writer, Erasures erasures, Duration retention, Clock clock) {
     this.writer = writer;
     this.erasures = erasures;
     this.retention = retention;

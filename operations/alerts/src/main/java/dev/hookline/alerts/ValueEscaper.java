@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * Escapes the values of a rule's row. An outsider may have written them, as a pull request's title.
  * They must not add a line, a link or a mention to a message.
  */
-final class SafeValues {
+final class ValueEscaper {
   private static final Pattern URL = Pattern.compile("https?://[^\\s\\p{Z}]+");
   private static final Pattern MARKUP_IN_URL = Pattern.compile("[<>|\\[\\]{}\\\\\"@]");
 
@@ -33,7 +33,7 @@ final class SafeValues {
    */
   private static final Pattern INSIDE_DOMAIN = Pattern.compile("(?<=[\\p{L}\\d]\\.)(?=\\p{L}{2})");
 
-  private SafeValues() {}
+  private ValueEscaper() {}
 
   /** Returns a copy of a row with all texts escaped. The column {@code payload} stays JSON. */
   static ObjectNode of(JsonNode row) {

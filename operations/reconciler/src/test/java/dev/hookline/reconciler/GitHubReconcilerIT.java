@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReconcilerIT extends ReconciledOrganisation {
+class GitHubReconcilerIT extends ReconciledOrganisation {
   private GitHubApi client = api.client(line -> {});
 
   /** A new event whose first attempt has this status. */
@@ -34,11 +34,11 @@ class ReconcilerIT extends ReconciledOrganisation {
     return webhook;
   }
 
-  private Reconciler.Result reconcileAfter(long minutes) {
+  private ReconcileResult reconcileAfter(long minutes) {
     api.hooks.org = org;
     api.sleep(Duration.ofMinutes(minutes));
     tables.flush();
-    return new Reconciler(client, org, tables.writer, api).run(List.of());
+    return new GitHubReconciler(client, org, tables.writer, api).run(List.of());
   }
 
   private void redeliver(int status) {
@@ -138,7 +138,9 @@ class ReconcilerIT extends ReconciledOrganisation {
 
     var other =
         CompletableFuture.supplyAsync(
-            () -> new Reconciler(api.client(line -> {}), org, tables.writer, api).run(List.of()));
+            () ->
+                new GitHubReconciler(api.client(line -> {}), org, tables.writer, api)
+                    .run(List.of()));
     reconcileAfter(0);
     assertThat(other.join().problems()).isEmpty();
     redeliver(202);
@@ -160,7 +162,7 @@ class ReconcilerIT extends ReconciledOrganisation {
 
     try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
-      new Reconciler(client, org, counted, api).run(List.of());
+      new GitHubReconciler(client, org, counted, api).run(List.of());
       assertThat(proxy.rowsRead()).isLessThan(50_000);
     }
     assertThat(completeness().missing()).isOne();

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Cuts a list into the batches that become events. */
-final class Batches {
+final class BatchSplitter {
 
   static final int MAX_SIZE = 512;
 
-  private Batches() {}
+  private BatchSplitter() {}
 
   /**
    * Cuts into batches of 512, and the rest into batches of 64, 8 and 1. If a list only grows, each

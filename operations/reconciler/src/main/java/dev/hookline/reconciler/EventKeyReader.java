@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param source the provider's name
  */
-public record EventKeys(String source) {
+public record EventKeyReader(String source) {
 
   /** Returns {@link Provider#importKeys} of a payload; empty if it is not a JSON object. */
   public List<EventKey> of(String eventType, String json) {

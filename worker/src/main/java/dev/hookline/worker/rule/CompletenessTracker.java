@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * follows a marker through the pipeline: the outbox holds no event, the job has caught up with
  * Kafka, and the application, if there is one, has processed what the job wrote. Not thread-safe.
  */
-final class CompleteUntil implements AutoCloseable {
+final class CompletenessTracker implements AutoCloseable {
 
   /** An older marker is stale, and is dropped. */
   private static final Duration MAX_MARKER_AGE = Duration.ofMinutes(3);
@@ -58,7 +58,7 @@ final class CompleteUntil implements AutoCloseable {
     }
   }
 
-  CompleteUntil(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
+  CompletenessTracker(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
     this.config = config;
     this.outbox = outbox;
     this.clickHouse = clickHouse;

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.provider.EventKey;
-import dev.hookline.reconciler.EventKeys;
+import dev.hookline.reconciler.EventKeyReader;
 import dev.hookline.reconciler.api.ApiException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Filters the events read from an API, and sends those that are not stored yet. */
-public final class MissingEvents {
+public final class MissingEventSender {
   private final String org;
-  private final EventKeys keys;
+  private final EventKeyReader keys;
   private final KnownEvents known;
   private final Instant until;
   private final Consumer<OutgoingDelivery> gateway;
@@ -26,9 +26,9 @@ public final class MissingEvents {
    * @param until events from this time on are left out
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
    */
-  public MissingEvents(
+  public MissingEventSender(
       String org,
-      EventKeys keys,
+      EventKeyReader keys,
       KnownEvents known,
       Instant until,
       Consumer<OutgoingDelivery> gateway) {

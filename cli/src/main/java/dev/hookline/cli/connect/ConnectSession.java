@@ -37,23 +37,67 @@ import java.util.UUID;
 /**
  * One source of one organisation, while a command connects it to an installation. It holds a lock,
  * so that two commands never create two secrets or two Apps.
- *
- * @param local whether the installation reads the store itself; otherwise the user copies the file
  */
-public record Connection(
-    ConnectionStore.Key key,
-    ConnectionStore store,
-    Installation installation,
-    boolean local,
-    Terminal terminal,
-    FileChannel lock)
-    implements AutoCloseable {
+public final class ConnectSession implements AutoCloseable {
 
   private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
+  private final ConnectionStore.Key key;
+  private final ConnectionStore store;
+  private final Installation installation;
+  private final boolean local;
+  private final Terminal terminal;
+  private final FileChannel lock;
+
+  /**
+   * Stores the arguments without contacting any server.
+   *
+   * @param local whether the installation reads the store itself; otherwise the user copies the
+   *     file
+   */
+  private ConnectSession(
+      ConnectionStore.Key key,
+      ConnectionStore store,
+      Installation installation,
+      boolean local,
+      Terminal terminal,
+      FileChannel lock) {
+    this.key = key;
+    this.store = store;
+    this.installation = installation;
+    this.local = local;
+    this.terminal = terminal;
+    this.lock = lock;
+  }
+
+  /** Returns the organisation and the source. */
+  public ConnectionStore.Key key() {
+    return key;
+  }
+
+  /** Returns the store that the connection is written to. */
+  public ConnectionStore store() {
+    return store;
+  }
+
+  /** Returns the installation that the source is connected to. */
+  public Installation installation() {
+    return installation;
+  }
+
+  /** Returns whether the installation reads the store itself. */
+  public boolean local() {
+    return local;
+  }
+
+  /** Returns the command's terminal. */
+  public Terminal terminal() {
+    return terminal;
+  }
+
   /** Replaces the demo's public secrets, and starts the local stack if it is not up. */
-  static Connection open(CliContext context, InstallationOption option, ConnectionStore.Key key)
+  static ConnectSession open(CliContext context, InstallationOption option, ConnectionStore.Key key)
       throws IOException {
     if (!EventIdentity.isOrg(key.org())) {
       throw HooklineException.error(
@@ -93,7 +137,7 @@ public record Connection(
           "another command is connecting %s of %s; end it first"
               .formatted(key.source(), key.org()));
     }
-    return new Connection(key, store, installation, local, context.terminal(false), lock);
+    return new ConnectSession(key, store, installation, local, context.terminal(false), lock);
   }
 
   /** Returns the stored secrets; empty before the first run. */

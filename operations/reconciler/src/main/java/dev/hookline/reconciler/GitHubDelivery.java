@@ -19,7 +19,7 @@ import java.time.Instant;
  * @param attempts their number
  * @param acknowledged whether any attempt got a 2xx
  */
-record ListedDelivery(
+record GitHubDelivery(
     String eventId,
     long attemptId,
     String eventType,
@@ -33,9 +33,9 @@ record ListedDelivery(
 
   private static final int MAX_DOUBLINGS = 5;
 
-  static ListedDelivery of(JsonNode attempt) {
+  static GitHubDelivery of(JsonNode attempt) {
     Instant at = time(attempt, "/delivered_at");
-    return new ListedDelivery(
+    return new GitHubDelivery(
         text(attempt, "/guid"),
         id(attempt, "/id"),
         text(attempt, "/event"),
@@ -45,8 +45,8 @@ record ListedDelivery(
         attempt.path("status_code").asInt() / 100 == 2);
   }
 
-  ListedDelivery withOlder(ListedDelivery older) {
-    return new ListedDelivery(
+  GitHubDelivery withOlder(GitHubDelivery older) {
+    return new GitHubDelivery(
         eventId,
         attemptId,
         eventType,

@@ -25,7 +25,7 @@ import java.util.Set;
  * Reconciles an organisation's hooks at GitHub once. A redelivery keeps its id, so a redundant
  * redelivery is deduplicated.
  */
-public final class Reconciler {
+public final class GitHubReconciler {
   /** For entries that GitHub lists late, and for clock skew. */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
@@ -33,7 +33,7 @@ public final class Reconciler {
   private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
 
   private static final int MAX_CONSECUTIVE_ERRORS = 10;
-  private static final EventKeys KEYS = new EventKeys(GitHubProvider.NAME);
+  private static final EventKeyReader KEYS = new EventKeyReader(GitHubProvider.NAME);
 
   private final GitHubApi api;
   private final String org;
@@ -43,17 +43,8 @@ public final class Reconciler {
   private final Set<String> redelivered = new HashSet<>();
   private long compared;
 
-  /**
-   * The result of a run.
-   *
-   * @param compared deliveries in the provider's lists
-   * @param redelivered redeliveries requested from GitHub, or sent for GitLab
-   * @param problems what an operator has to fix, a line each
-   */
-  public record Result(long compared, int redelivered, List<String> problems) {}
-
   /** Prepares one run. */
-  public Reconciler(GitHubApi api, String org, ClickHouseClient writer, Sleeper sleeper) {
+  public GitHubReconciler(GitHubApi api, String org, ClickHouseClient writer, Sleeper sleeper) {
     this.api = api;
     this.org = org;
     this.writer = writer;
@@ -65,8 +56,8 @@ public final class Reconciler {
    *
    * @param repositories whose own hooks are always checked
    */
-  public Result run(List<String> repositories) {
-    for (Hook hook : Hook.find(api, org, repositories, problems::add)) {
+  public ReconcileResult run(List<String> repositories) {
+    for (GitHubHook hook : GitHubHook.find(api, org, repositories, problems::add)) {
       try {
         HookLog log = new HookLog(writer, org, GitHubProvider.NAME, hook.name());
         redeliver(hook, log, compare(hook, log));
@@ -74,16 +65,16 @@ public final class Reconciler {
         problems.add("hook " + hook.name() + ": " + e.getMessage());
       }
     }
-    return new Result(compared, redelivered.size(), problems);
+    return new ReconcileResult(compared, redelivered.size(), problems);
   }
 
   /** Records and returns the deliveries that have no event. */
-  private List<ListedDelivery> compare(Hook hook, HookLog log) {
-    Instant until = api.now().minus(ListedDelivery.GRACE);
+  private List<GitHubDelivery> compare(GitHubHook hook, HookLog log) {
+    Instant until = api.now().minus(GitHubDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
     Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
     Instant from = lastCheck.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
-    Map<String, ListedDelivery> listed = new HashMap<>();
+    Map<String, GitHubDelivery> listed = new HashMap<>();
     api.list(hook.path() + "/deliveries")
         .takeWhile(attempt -> !ApiFields.time(attempt, "/delivered_at").isBefore(from))
         // An App's list has the deliveries of all its installations.
@@ -91,8 +82,8 @@ public final class Reconciler {
             attempt ->
                 !hook.name().equals("app")
                     || attempt.path("installation_id").asLong() == api.installation().orElseThrow())
-        .map(ListedDelivery::of)
-        .forEach(attempt -> listed.merge(attempt.eventId(), attempt, ListedDelivery::withOlder));
+        .map(GitHubDelivery::of)
+        .forEach(attempt -> listed.merge(attempt.eventId(), attempt, GitHubDelivery::withOlder));
     listed.values().removeIf(delivery -> delivery.deliveredAt().isAfter(until));
     compared += listed.size();
     log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
@@ -110,11 +101,11 @@ public final class Reconciler {
         .toList();
   }
 
-  private void redeliver(Hook hook, HookLog log, List<ListedDelivery> missing) {
+  private void redeliver(GitHubHook hook, HookLog log, List<GitHubDelivery> missing) {
     if (missing.isEmpty()) {
       return;
     }
-    long acknowledged = missing.stream().filter(ListedDelivery::acknowledged).count();
+    long acknowledged = missing.stream().filter(GitHubDelivery::acknowledged).count();
     if (acknowledged > 0) {
       problems.add(
           ("hook %s: %s deliveries got a 2xx but are not stored yet, so a redelivery would not help;"
@@ -125,7 +116,7 @@ public final class Reconciler {
         EventKeyMatcher.importedSince(
             writer, org, KEYS, missing.get(0).deliveredAt().minus(OVERLAP));
     int consecutiveErrors = 0;
-    for (ListedDelivery delivery : missing) {
+    for (GitHubDelivery delivery : missing) {
       if (delivery.acknowledged()
           || !delivery.isDue(api.now())
           || redelivered.contains(delivery.eventId())) {
@@ -145,7 +136,7 @@ public final class Reconciler {
   }
 
   private void redeliver(
-      String path, ListedDelivery delivery, EventKeyMatcher imported, HookLog log) {
+      String path, GitHubDelivery delivery, EventKeyMatcher imported, HookLog log) {
     if (wasImported(path, delivery.eventType(), imported)) {
       log.add("arrived", List.of(delivery));
     } else {

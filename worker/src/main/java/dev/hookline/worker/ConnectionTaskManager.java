@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Runs the tasks of each connection: its reconcile, and those of the {@link WorkerPlugin}. They
  * start, restart and stop as the connection appears, changes and disappears.
  */
-final class ConnectionTasks implements PeriodicTask {
+final class ConnectionTaskManager implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -37,7 +37,7 @@ final class ConnectionTasks implements PeriodicTask {
 
   private String warning = "";
 
-  ConnectionTasks(
+  ConnectionTaskManager(
       WorkerConfig config, Map<String, String> environment, WorkerPlugin plugin, JobWait job) {
     this.config = config;
     this.environment = environment;
