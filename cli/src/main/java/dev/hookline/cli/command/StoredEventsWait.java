@@ -27,7 +27,7 @@ public final class StoredEventsWait {
         }
       }
     }
-    try (Progress progress = terminal.progress("import")) {
+    try (Progress progress = terminal.progress("job")) {
       Optional<String> behind =
           JobBarrier.of(
                   installation.connections(), CATCH_UP_TIMEOUT, Sleeper.SYSTEM, progress::setStep)

@@ -90,7 +90,7 @@ public final class GitLabReconciler {
     reportUnrecovered(log, keptFrom);
     if (hook.disabled()) {
       problems.add(
-          "GitLab has disabled %s; send a test request in its settings. After 7 days, 'hookline import gitlab' fills the gap"
+          "GitLab has disabled %s; send a test request in its settings. After 7 days, backfill the gap (docs/connect/providers.md#missed-deliveries)"
               .formatted(hook.path()));
       return;
     }
@@ -102,7 +102,7 @@ public final class GitLabReconciler {
     if (gap.isPresent() && gap.get().end().getEpochSecond() > from.getEpochSecond()) {
       from = gap.get().end().truncatedTo(ChronoUnit.SECONDS);
       problems.add(
-          "hook %s may lack events before %s, because %s; 7 days after that time, run 'hookline import gitlab'"
+          "hook %s may lack events before %s, because %s; 7 days after that time, backfill the gap (docs/connect/providers.md#missed-deliveries)"
               .formatted(hook.name(), from, gap.get().reason()));
     }
     if (from.isBefore(until)) {

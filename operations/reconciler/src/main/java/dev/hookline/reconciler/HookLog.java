@@ -55,8 +55,8 @@ final class HookLog {
     Optional<Check> lastCheck = lastCheck();
     if (lastCheck.isPresent() && lastCheck.get().until().isBefore(keptFrom)) {
       problems.accept(
-          "hook %s was not checked since %s, and the provider no longer lists that time; run 'hookline import %s'"
-              .formatted(hook, lastCheck.get().until(), source));
+          "hook %s was not checked since %s, and the provider no longer lists that time; backfill the gap (docs/connect/providers.md#missed-deliveries)"
+              .formatted(hook, lastCheck.get().until()));
       return Optional.empty();
     }
     return lastCheck;

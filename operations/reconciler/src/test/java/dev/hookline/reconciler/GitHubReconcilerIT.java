@@ -112,7 +112,7 @@ class GitHubReconcilerIT extends ReconciledOrganisation {
     assertThat(reconcileAfter(4 * 24 * 60).problems())
         .singleElement()
         .asString()
-        .contains("hookline import github");
+        .contains("backfill the gap");
     assertThat(completeness().from()).isEqualTo(daysAgo(3));
   }
 

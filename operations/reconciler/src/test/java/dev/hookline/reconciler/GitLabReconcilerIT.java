@@ -123,7 +123,10 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     hook.put("alert_status", "executable");
     Instant enabledAt = api.now();
     deliver(5);
-    assertThat(reconcileAfter(11).problems()).singleElement().asString().contains("import gitlab");
+    assertThat(reconcileAfter(11).problems())
+        .singleElement()
+        .asString()
+        .contains("backfill the gap");
     assertThat(reconcileAfter(11).problems()).isEmpty();
     assertThat(completeness()).extracting("from", "redelivered").containsExactly(enabledAt, 4L);
   }

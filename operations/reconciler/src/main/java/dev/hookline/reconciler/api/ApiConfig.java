@@ -11,9 +11,9 @@ import java.util.Optional;
  * docs/reference/command-settings.md.
  *
  * @param org the organisation in Hookline, unless a command names one
- * @param github the GitHub API settings, used by import and reconcile
- * @param gitlab the GitLab API settings, used by import and reconcile
- * @param jira the Jira API settings, used by import
+ * @param github the GitHub API settings
+ * @param gitlab the GitLab API settings
+ * @param jira the Jira API settings
  */
 public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira jira) {
 
