@@ -101,7 +101,6 @@ x-command: &command
     - ./conf/rules:/opt/hookline/conf/rules:ro
     - ./delivery-metrics/conf/rules:/etc/hookline/application-rules:ro
     - ./conf/tables:/etc/hookline/tables:ro
-    - ./conf/demo-catalog.yaml:/opt/hookline/conf/demo-catalog.yaml:ro
     - ./conf/demo-orders.yaml:/opt/hookline/conf/demo-orders.yaml:ro
     - connections:/var/lib/hookline/connections
     - erasures:/var/lib/hookline/erasures

@@ -1,18 +1,13 @@
 package dev.hookline.simulator.command;
 
+import dev.hookline.simulator.demo.DemoPlugin;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.LocalInstallation;
-import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.importer.git.GitClone;
-import dev.hookline.metrics.cli.CloneOptions;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.simulator.demo.Demo;
-import dev.hookline.simulator.demo.GitDemo;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,14 +31,7 @@ public final class DemoCommand implements Callable<Integer> {
   private final CliContext context;
 
   @Mixin private InstallationOption installationOption;
-  @Mixin private CloneOptions cloneOptions;
-
-  @Option(
-      names = "--git",
-      paramLabel = "DIR",
-      description =
-          "Import this clone instead, and print its DORA metrics. Uses a stack that is up.")
-  private @Nullable Path clone;
+  @Mixin private DemoPlugin plugin = DemoPlugin.load();
 
   @Option(
       names = "--events",
@@ -62,41 +50,24 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (clone != null) {
-      return showClone(clone);
+    if (plugin.runInstead(context, installationOption, exit, json)) {
+      return ExitCode.OK;
     }
     if (events != null && events < 1) {
       throw HooklineException.error("--events must be 1 or more; got " + events);
     }
-    Demo demo = new Demo(context, context.terminal(json), events);
+    Demo demo = new Demo(context, context.terminal(json), plugin, events);
     return installationOption.given(context).isPresent()
         ? demo.runOn(installationOption.load(context))
         : demo.runOnNewStack(exit);
   }
 
-  private int showClone(Path directory) throws IOException, InterruptedException {
-    if (json) {
-      throw HooklineException.error("--git prints only text; use 'hookline import git --json'");
-    }
-    Terminal terminal = context.terminal(false);
-    try (GitClone git = cloneOptions.open(directory, terminal)) {
-      GitDemo demo = new GitDemo(context, terminal, git);
-      if (installationOption.given(context).isPresent()
-          || LocalInstallation.find(context).isPresent()) {
-        demo.run(installationOption.load(context), /* exit= */ false);
-      } else {
-        demo.runOnNewStack(exit);
-      }
-    }
-    return ExitCode.OK;
-  }
-
   @Command(
       name = "alerts",
       description =
-          "Fail a deployment, kill the worker while it reports that, and count the messages.",
+          "Cause an alert, kill the worker while it sends it, and count the messages.",
       mixinStandardHelpOptions = true)
   int alerts() throws IOException, InterruptedException {
-    return AlertsDemo.run(context);
+    return AlertsDemo.run(context, plugin.alertScenario());
   }
 }

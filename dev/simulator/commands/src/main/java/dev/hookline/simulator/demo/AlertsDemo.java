@@ -6,15 +6,10 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.simulator.organisation.SimulatedCommit;
-import dev.hookline.simulator.organisation.SimulatedOrganisation;
-import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.traffic.Polling;
@@ -27,9 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,28 +31,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Fails a deployment, and kills the worker at the worst moment: the receiver has the request, and
+ * Causes an alert, and kills the worker at the worst moment: the receiver has the request, and
  * has not responded.
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-  private static final String ORG = Demo.ORG;
-  private static final String REPOSITORY = "checkout-demo";
 
-  private static final String FAILED_STATUS =
-      "SELECT 1 FROM deployment_statuses WHERE state = 'failure' AND repo_id = {repo:UInt64}";
-
+  private final AlertScenario scenario;
   private final Receiver receiver;
 
-  public AlertsDemo() throws IOException {
+  /** Starts the receiver of the alerts. */
+  public AlertsDemo(AlertScenario scenario) throws IOException {
+    this.scenario = scenario;
     receiver = new Receiver();
   }
 
   /** Runs the demo on a temporary stack and returns the exit code. */
-  public static int run(CliContext original) throws IOException, InterruptedException {
+  public static int run(CliContext original, AlertScenario scenario) throws IOException, InterruptedException {
     Path home = Files.createTempDirectory(Files.createDirectories(original.home()), "demo-alerts-");
     Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(original.home()));
-    try (AlertsDemo demo = new AlertsDemo()) {
+    try (AlertsDemo demo = new AlertsDemo(scenario)) {
       CliContext context =
           new CliContext(
               demo.environment(original.environment()),
@@ -87,7 +77,7 @@ public final class AlertsDemo implements AutoCloseable {
     variables.put(StackSettings.WITH, StackSettings.OUTBOX);
     variables.put("HOOKLINE_ALERT_URL", receiver.url());
     variables.put("HOOKLINE_ALERT_NETWORK", "private");
-    // The page Pipeline shows the texts of alerts only if people are visible.
+    // The Pipeline page shows the texts of alerts only if people are visible.
     variables.putIfAbsent("HOOKLINE_PEOPLE", "visible");
     // A short timeout gives a short lease.
     variables.put("HOOKLINE_ALERT_TIMEOUT", "4s");
@@ -104,8 +94,8 @@ public final class AlertsDemo implements AutoCloseable {
         (request, response) ->
             !isOurs(request) || killed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
     terminal.print(
-        "1. GitHub reports a failed production deployment, and delivers each webhook twice.");
-    failDeployment(installation);
+        "1. GitHub " + scenario.cause() + ", and delivers each webhook twice.");
+    sendTwice(installation);
     Polling.await("the first request", TIMEOUT).until(() -> !ourRequests().isEmpty());
     ProcessHandle worker =
         home.state().orElseThrow().processes().stream()
@@ -124,7 +114,7 @@ public final class AlertsDemo implements AutoCloseable {
         "3. A new worker runs the rule again, and takes the message over when its lease ends.");
     awaitSent(installation, terminal);
     List<Receiver.Received> messages =
-        receiver.messages().stream().filter(AlertsDemo::isOurs).toList();
+        receiver.messages().stream().filter(this::isOurs).toList();
     terminal.print("4. The receiver ignores a repeated webhook-id, and shows:");
     messages.forEach(message -> terminal.print("     " + message.body()));
     if (messages.size() != 1) {
@@ -136,32 +126,22 @@ public final class AlertsDemo implements AutoCloseable {
   }
 
   private List<Receiver.Received> ourRequests() {
-    return receiver.requests().stream().filter(AlertsDemo::isOurs).toList();
+    return receiver.requests().stream().filter(this::isOurs).toList();
   }
 
-  private static boolean isOurs(Receiver.Received request) {
-    return request.body().contains("The deployment of " + ORG + "/" + REPOSITORY);
+  private boolean isOurs(Receiver.Received request) {
+    return request.body().contains(scenario.text());
   }
 
-  private static void failDeployment(Installation installation) {
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    List<Webhook> webhooks = new ArrayList<>();
-    SimulatedOrganisation acme = new SimulatedOrganisation(ORG, 7, webhooks::add);
-    SimulatedRepository repository = acme.repository(REPOSITORY);
-    SimulatedCommit commit = repository.commit(acme.user("ada"), now.minusSeconds(600), "README");
-    repository.deploy(now.minusSeconds(60), "production", commit.sha()).status(now, "failure");
-    String secret = installation.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
+  private void sendTwice(Installation installation) {
+    String secret = installation.webhookSecret(Demo.ORG, GitHubProvider.NAME, System.getenv());
     WebhookClient gateway = new WebhookClient(installation.gateway());
+    List<Webhook> webhooks = scenario.webhooks();
     for (Webhook webhook : Stream.concat(webhooks.stream(), webhooks.stream()).toList()) {
       OutgoingDelivery delivery = DemoWorkload.delivery(webhook);
       Polling.await("the gateway to accept " + delivery, TIMEOUT)
           .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());
     }
-    ClickHouseClient analyst = installation.analyst();
-    Sql failedStatus = Sql.of(FAILED_STATUS).bind("repo", repository.id());
-    Polling.await("the row of the deployment", TIMEOUT)
-        .until(() -> !analyst.text(failedStatus, "TSV").isEmpty());
-    Demo.awaitFacts(installation);
   }
 
   private void awaitSent(Installation installation, Terminal terminal) {

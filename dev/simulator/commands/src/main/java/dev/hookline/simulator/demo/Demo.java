@@ -11,16 +11,10 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.factstore.FactProgress;
-import dev.hookline.findings.FindingScheduler;
-import dev.hookline.metrics.cli.catalog.CatalogTable;
-import dev.hookline.panels.Cell;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
-import dev.hookline.reports.setup.CatalogDocument;
+import dev.hookline.panels.Cell;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.traffic.Attempt;
@@ -34,8 +28,6 @@ import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -70,15 +62,10 @@ public final class Demo {
           InvalidRequest.NO_BODY,
           InvalidRequest.UNKNOWN_ORGANISATION);
 
-  private static final List<String> COMMANDS_TO_TRY =
-      List.of(
-          "where " + AcmeHistory.TICKET + " --org acme      # is this ticket live?",
-          "panel services --org acme     # the DORA metrics of each service",
-          "explain lead-time --org acme  # the changes behind that number");
-
   private final long startedNanos = System.nanoTime();
   private final CliContext context;
   private final Terminal terminal;
+  private final DemoPlugin plugin;
   private final @Nullable Integer events;
 
   /**
@@ -86,20 +73,21 @@ public final class Demo {
    *
    * @param events the number of deliveries; null for all that are not stored yet
    */
-  public Demo(CliContext context, Terminal terminal, @Nullable Integer events) {
+  public Demo(CliContext context, Terminal terminal, DemoPlugin plugin, @Nullable Integer events) {
     this.context = context;
     this.terminal = terminal;
+    this.plugin = plugin;
     this.events = events;
   }
 
   /**
-   * Only sends and checks: starts and kills nothing, and shows no metrics. Returns the exit code.
+   * Only sends and checks: starts and kills nothing. Returns the exit code.
    */
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
     DemoText.proof(terminal, report);
     if (report.exitCode() == 0 && installation.worker().isPresent()) {
-      awaitWorker(installation);
+      plugin.awaitResults(installation, terminal);
     }
     terminal.result(report.json());
     return report.exitCode();
@@ -117,10 +105,10 @@ public final class Demo {
           new CheckpointKill(
               stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
       DemoReport report = sendAndCheck(installation, kill);
-      awaitWorker(installation);
+      plugin.awaitResults(installation, terminal);
       DemoText.proof(terminal, report);
-      DemoText.findings(terminal, installation, ORG, "");
-      DemoText.nextSteps(terminal, COMMANDS_TO_TRY, installation.console(), exit);
+      plugin.printResults(installation, terminal);
+      DemoText.nextSteps(terminal, plugin.commandsToTry(), installation.console(), exit);
       terminal.result(report.json());
       if (!exit) {
         stack.awaitClosed();
@@ -129,36 +117,9 @@ public final class Demo {
     }
   }
 
-  /** Waits until the worker has computed the facts and the findings of what was sent. */
-  private void awaitWorker(Installation installation) throws InterruptedException {
-    terminal.log("waiting for the worker to compute the metrics");
-    awaitFacts(installation);
-    ClickHouseClient analyst = installation.analyst();
-    FactProgress facts = new FactProgress(analyst);
-    if (!Sleeper.SYSTEM.pollUntil(
-        Sleeper.SYSTEM.nanoTime() + CATCH_UP_TIMEOUT.toNanos(),
-        Duration.ofSeconds(1),
-        () -> !FindingScheduler.due(analyst, facts.read().now()).containsKey(ORG))) {
-      throw HooklineException.error(
-          "the worker has not computed the findings: see 'hookline status'");
-    }
-  }
-
-  /** Waits until the facts include all objects that are stored now. Returns ClickHouse's time. */
-  static Instant awaitFacts(Installation installation) {
-    FactProgress facts = new FactProgress(installation.analyst());
-    Instant now = facts.read().now();
-    FactProgress.Reading reading =
-        facts.await(FactProgress.ALL, now, CATCH_UP_TIMEOUT, Sleeper.SYSTEM, step -> {});
-    if (!reading.includes(now)) {
-      throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
-    }
-    return reading.now();
-  }
-
   /** Starts the local stack, and fails if its job does not run. */
-  static Supervisor start(CliContext context, Terminal terminal) {
-    // Names may be shown, because they are simulated or come from a clone on this machine.
+  public static Supervisor start(CliContext context, Terminal terminal) {
+    // Names may be shown, because they are simulated or come from this machine.
     // The second TaskManager takes over when the demo kills the first.
     return Supervisor.start(
             context
@@ -170,27 +131,11 @@ public final class Demo {
         .requireJob();
   }
 
-  /**
-   * Applies the demo's catalog, unless the organisation has a catalog. A membership webhook has no
-   * time, so only a catalog can assign past work to teams.
-   */
-  private void applyCatalog(Installation installation) {
-    if (installation.writer().isEmpty()) {
-      return;
-    }
-    CatalogTable table = new CatalogTable(installation);
-    CatalogTable.Stored stored = table.read(ORG);
-    Path file = context.root().resolve("conf/demo-catalog.yaml");
-    if (stored.version() == 0 && Files.exists(file)) {
-      table.replace(stored, CatalogDocument.load(file));
-    }
-  }
-
   /** Sends, audits, and compares the history with the rows. The kill is null for a remote stack. */
   private DemoReport sendAndCheck(Installation installation, @Nullable CheckpointKill kill)
       throws IOException, InterruptedException {
     DemoWorkload workload = workload(installation);
-    applyCatalog(installation);
+    plugin.prepare(installation);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     Instant start = Instant.now();
     SenderHistory history = send(installation, workload, kill, json);

@@ -4,17 +4,14 @@ import static dev.hookline.cli.CliContext.COMMAND;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.metrics.cli.FindingsCommand;
-import dev.hookline.reports.api.FindingsAnswer;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Prints the end of a demo. With {@code --json} it goes to stderr. */
-final class DemoText {
+public final class DemoText {
 
   private DemoText() {}
 
@@ -43,15 +40,8 @@ final class DemoText {
             .formatted(json.path("lost"), json.at("/audit/duplicates")));
   }
 
-  /** Prints the findings of a service, or of all if it is empty. */
-  static void findings(Terminal terminal, Installation installation, String org, String service) {
-    terminal.print("");
-    FindingsCommand.print(
-        terminal, org, FindingsAnswer.read(installation.analyst(), org, service, ""));
-  }
-
   /** Prints commands to try, and last the page's address, or how to get it if the stack stops. */
-  static void nextSteps(
+  public static void nextSteps(
       Terminal terminal, List<String> commands, Optional<URI> page, boolean exit) {
     terminal.print(
         exit

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The deliveries of one run: the simulated company's webhooks that are not stored yet, oldest
  * first. So a later run continues the company and never duplicates it. If few webhooks are new, the
- * run is padded with pings, which change no metric.
+ * run is padded with pings, which change no object.
  */
 public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
@@ -168,7 +168,8 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         providers.apply(webhook.source()).orElseThrow(), webhook, count % FORM_EVERY == 0);
   }
 
-  static OutgoingDelivery delivery(Webhook webhook) {
+  /** Returns the delivery of a webhook of the simulated company. */
+  public static OutgoingDelivery delivery(Webhook webhook) {
     return delivery(
         Providers.find(webhook.source()).orElseThrow(), webhook, /* preferForm= */ false);
   }

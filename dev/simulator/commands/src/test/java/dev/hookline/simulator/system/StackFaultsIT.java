@@ -5,6 +5,7 @@ import static dev.hookline.simulator.system.StackUnderTest.poll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.simulator.demo.PipelineDemo;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
@@ -49,7 +50,7 @@ class StackFaultsIT {
   @BeforeAll
   static void start() throws IOException {
     Homes.empty(HOME);
-    alerts = new AlertsDemo();
+    alerts = new AlertsDemo(new PipelineDemo().alertScenario());
     stack = new StackUnderTest(HOME, alerts.environment(System.getenv()));
     stack.succeed("up", "--detach", "--json");
     stack.awaitAllUp();

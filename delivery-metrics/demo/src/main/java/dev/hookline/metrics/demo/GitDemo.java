@@ -1,4 +1,7 @@
-package dev.hookline.simulator.demo;
+package dev.hookline.metrics.demo;
+
+import dev.hookline.simulator.demo.Demo;
+import dev.hookline.simulator.demo.DemoText;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -33,7 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Imports a clone, and prints its DORA metrics and the findings. */
-public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
+final class GitDemo {
 
   /** Keeps the clone apart from the simulated company. */
   private static final String ORG = "local";
@@ -50,8 +53,18 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
   private static final String SERVICES =
       "SELECT DISTINCT service FROM v_services WHERE org = {org:String} AND repo_id = {repo:UInt64}";
 
+  private final CliContext context;
+  private final Terminal terminal;
+  private final GitClone git;
+
+  GitDemo(CliContext context, Terminal terminal, GitClone git) {
+    this.context = context;
+    this.terminal = terminal;
+    this.git = git;
+  }
+
   /** Starts the local stack and imports. Without {@code exit}, blocks until the stack stops. */
-  public void runOnNewStack(boolean exit) throws IOException, InterruptedException {
+  void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
       run(stack.installation(), exit);
       if (!exit) {
@@ -61,14 +74,14 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
   }
 
   /** Uses an installation that is up. With {@code exit}, the caller then stops it. */
-  public void run(Installation installation, boolean exit)
+  void run(Installation installation, boolean exit)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
     StoredEventsWait.run(installation, terminal);
     try (Progress progress = terminal.progress("waiting")) {
       progress.setStep("for the worker to link the commits to the tags");
-      Instant now = Demo.awaitFacts(installation);
+      Instant now = MetricsDemo.awaitFacts(installation);
       // As 'hookline import git' does, so that the findings can be printed at once.
       installation.writer().ifPresent(writer -> new FindingStore(writer).update(ORG, now));
     }
@@ -98,7 +111,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
         installation
             .analyst()
             .strings(Sql.of(SERVICES).bind("org", ORG).bind("repo", repository.id()));
-    DemoText.findings(terminal, installation, ORG, services.size() == 1 ? services.get(0) : "");
+    MetricsDemo.printFindings(terminal, installation, ORG, services.size() == 1 ? services.get(0) : "");
     printNextSteps(installation, filter, exit);
   }
 

@@ -1,0 +1,44 @@
+package dev.hookline.simulator.demo;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.cli.installation.Installation;
+import java.io.IOException;
+import java.util.List;
+import java.util.ServiceLoader;
+
+/**
+ * What the demo shows beyond its proof of exactly-once. An implementation is also a picocli mixin,
+ * so it may add options to {@code hookline demo}.
+ */
+public interface DemoPlugin {
+
+  /** Runs another demo if this plugin's options ask for one, and returns whether it did. */
+  default boolean runInstead(
+      CliContext context, InstallationOption installation, boolean exit, boolean json)
+      throws IOException, InterruptedException {
+    return false;
+  }
+
+  /** Prepares the installation before the first webhook is sent. */
+  default void prepare(Installation installation) throws IOException {}
+
+  /** Waits until the worker has processed what was sent. */
+  default void awaitResults(Installation installation, Terminal terminal)
+      throws InterruptedException {}
+
+  /** Prints results after the verdict. */
+  default void printResults(Installation installation, Terminal terminal) {}
+
+  /** Returns the commands that the demo suggests at its end, without the program's name. */
+  List<String> commandsToTry();
+
+  /** Returns the alert that {@code hookline demo alerts} causes. */
+  AlertScenario alertScenario();
+
+  /** Returns the application's plugin, or the pipeline's own if the class path has none. */
+  static DemoPlugin load() {
+    return ServiceLoader.load(DemoPlugin.class).findFirst().orElseGet(PipelineDemo::new);
+  }
+}
