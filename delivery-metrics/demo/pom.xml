@@ -12,6 +12,7 @@
 
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
+    <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
   </properties>
 
@@ -21,6 +22,9 @@
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-worker</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-console</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -41,7 +41,10 @@ class DemoStoryTest {
   @BeforeAll
   static void compute() throws IOException {
     webhooks = new AcmeHistory(MONDAY).until(WEEK_END);
-    Path catalog = Path.of(System.getProperty("hookline.root"), "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
+    Path catalog =
+        Path.of(
+            System.getProperty("hookline.root"),
+            "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
     List<Delivery> deliveries =
         webhooks.stream()
             .map(

@@ -1,8 +1,5 @@
 package dev.hookline.metrics.demo;
 
-import dev.hookline.simulator.demo.Demo;
-import dev.hookline.simulator.demo.DemoText;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,6 +22,9 @@ import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
+import dev.hookline.panels.PeriodUnit;
+import dev.hookline.simulator.demo.Demo;
+import dev.hookline.simulator.demo.DemoText;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -74,8 +74,7 @@ final class GitDemo {
   }
 
   /** Uses an installation that is up. With {@code exit}, the caller then stops it. */
-  void run(Installation installation, boolean exit)
-      throws IOException, InterruptedException {
+  void run(Installation installation, boolean exit) throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
     StoredEventsWait.run(installation, terminal);
@@ -111,7 +110,8 @@ final class GitDemo {
         installation
             .analyst()
             .strings(Sql.of(SERVICES).bind("org", ORG).bind("repo", repository.id()));
-    MetricsDemo.printFindings(terminal, installation, ORG, services.size() == 1 ? services.get(0) : "");
+    MetricsDemo.printFindings(
+        terminal, installation, ORG, services.size() == 1 ? services.get(0) : "");
     printNextSteps(installation, filter, exit);
   }
 

@@ -49,7 +49,10 @@ class FindingsIT {
 
   @Test
   void theDemoHasItsStoryAndNothingElseOnEachDayOfTheWeek() {
-    Path catalog = Path.of(System.getProperty("hookline.root"), "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
+    Path catalog =
+        Path.of(
+            System.getProperty("hookline.root"),
+            "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
     SimulatedDatabase database =
         new SimulatedDatabase(client)
             .applyCatalog("acme", CatalogDocument.load(catalog).json().toString());

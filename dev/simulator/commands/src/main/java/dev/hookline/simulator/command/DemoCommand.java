@@ -1,12 +1,12 @@
 package dev.hookline.simulator.command;
 
-import dev.hookline.simulator.demo.DemoPlugin;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.simulator.demo.Demo;
+import dev.hookline.simulator.demo.DemoPlugin;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +64,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Command(
       name = "alerts",
-      description =
-          "Cause an alert, kill the worker while it sends it, and count the messages.",
+      description = "Cause an alert, kill the worker while it sends it, and count the messages.",
       mixinStandardHelpOptions = true)
   int alerts() throws IOException, InterruptedException {
     return AlertsDemo.run(context, plugin.alertScenario());

@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Causes an alert, and kills the worker at the worst moment: the receiver has the request, and
- * has not responded.
+ * Causes an alert, and kills the worker at the worst moment: the receiver has the request, and has
+ * not responded.
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -47,7 +47,8 @@ public final class AlertsDemo implements AutoCloseable {
   }
 
   /** Runs the demo on a temporary stack and returns the exit code. */
-  public static int run(CliContext original, AlertScenario scenario) throws IOException, InterruptedException {
+  public static int run(CliContext original, AlertScenario scenario)
+      throws IOException, InterruptedException {
     Path home = Files.createTempDirectory(Files.createDirectories(original.home()), "demo-alerts-");
     Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(original.home()));
     try (AlertsDemo demo = new AlertsDemo(scenario)) {
@@ -93,8 +94,7 @@ public final class AlertsDemo implements AutoCloseable {
     receiver.respondWith(
         (request, response) ->
             !isOurs(request) || killed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
-    terminal.print(
-        "1. GitHub " + scenario.cause() + ", and delivers each webhook twice.");
+    terminal.print("1. GitHub " + scenario.cause() + ", and delivers each webhook twice.");
     sendTwice(installation);
     Polling.await("the first request", TIMEOUT).until(() -> !ourRequests().isEmpty());
     ProcessHandle worker =
@@ -113,8 +113,7 @@ public final class AlertsDemo implements AutoCloseable {
     terminal.print(
         "3. A new worker runs the rule again, and takes the message over when its lease ends.");
     awaitSent(installation, terminal);
-    List<Receiver.Received> messages =
-        receiver.messages().stream().filter(this::isOurs).toList();
+    List<Receiver.Received> messages = receiver.messages().stream().filter(this::isOurs).toList();
     terminal.print("4. The receiver ignores a repeated webhook-id, and shows:");
     messages.forEach(message -> terminal.print("     " + message.body()));
     if (messages.size() != 1) {

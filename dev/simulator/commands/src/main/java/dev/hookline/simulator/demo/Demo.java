@@ -80,9 +80,7 @@ public final class Demo {
     this.events = events;
   }
 
-  /**
-   * Only sends and checks: starts and kills nothing. Returns the exit code.
-   */
+  /** Only sends and checks: starts and kills nothing. Returns the exit code. */
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
     DemoText.proof(terminal, report);

@@ -85,7 +85,7 @@ class HooklineMainTest {
   @Test
   void everyCommandHasHelp() {
     for (String command :
-        List.of("up", "down", "status", "send", "audit", "table", "query", "migrate", "logs")) {
+        List.of("up", "down", "status", "send", "audit", "demo", "query", "migrate", "logs")) {
       CommandRun run = CommandRun.of(home, command, "--help");
       assertThat(run.exitCode()).as(command).isZero();
       assertThat(run.out()).as(command).contains("Usage: hookline " + command);

@@ -25,7 +25,7 @@ import java.time.Duration;
 /** The outbox in a whole stack. {@link StackFaultsIT} runs these checks. */
 record AlertsChecks(Path home, AlertsDemo demo) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
-  private static final String TEXT = "The deployment of acme/checkout-demo to production failed";
+  private static final String TEXT = "The numbers of acme are incomplete: a conflict";
 
   private Installation target() {
     return Installation.load(new Home(home).installationFile(), System.getenv());
@@ -44,8 +44,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
             .substring(0, 36);
     assertThat(run("outbox", "show", id).out())
         .containsSubsequence("{\"text\":\"" + TEXT, "unknown", "HTTP 200");
-    assertThat(run("alerts", "test", "deployment-failed", "--since=1h").out())
-        .containsOnlyOnce(TEXT);
+    assertThat(run("alerts", "test", "data-incomplete", "--since=1h").out()).containsOnlyOnce(TEXT);
     Path unstable =
         Files.writeString(
             home.resolve("now.sql"),
@@ -60,7 +59,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }
 
-  /** That includes the rule that waits for the lag of the real job. */
+  /** That includes any rule that waits for the lag of the real job. */
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
     URI console = target().console().orElseThrow();
     String password = Password.CONSOLE.read(new DataDirectory(home));
@@ -87,9 +86,9 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     }
   }
 
-  /** The digest and the comments are off, because their own destinations have no URL here. */
+  /** A rule is off if it has a destination of its own, because only the team's has a URL here. */
   private static void assertState(JsonNode rule) {
-    boolean isOff = rule.path("rule").asText().matches("weekly-digest|live-on-.+");
+    boolean isOff = rule.path("detail").asText().matches("destination (?!team )\\S+ has no URL.*");
     assertThat(rule.path("state").asText())
         .as(rule.toString())
         .isEqualTo(isOff ? "off" : "running");

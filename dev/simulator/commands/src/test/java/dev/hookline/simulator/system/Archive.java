@@ -19,7 +19,7 @@ record Archive(Path directory, Path command, List<Path> files) {
 
   /** Empties the parent, and lays the archive out in it. */
   static Archive assemble(Path parent) throws IOException {
-    Homes.empty(parent);
+    TestDirectories.empty(parent);
     Path directory = parent.resolve("my tools");
     Path script = Path.of(System.getProperty("hookline.root"), "standalone/archive/assemble");
     CommandOutput output =

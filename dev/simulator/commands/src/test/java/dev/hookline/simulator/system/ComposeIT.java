@@ -33,10 +33,6 @@ class ComposeIT {
   private static final Duration UP = Duration.ofMinutes(20);
   private static final Duration SHORT = Duration.ofSeconds(60);
   private static final Duration RECOVERY = Duration.ofMinutes(5);
-  private static final String FAIL_ON_STALE_FINDINGS =
-      """
-      SELECT throwIf(max(computed_at) < (SELECT max(received_at) FROM v_events), 'stale findings')
-      FROM findings""";
 
   private final DockerCompose compose = DockerCompose.need(environment());
 
@@ -78,7 +74,6 @@ class ComposeIT {
       awaitPassed();
     }
     hookline("demo", "--events", "300");
-    compose.run(RECOVERY, "run", "--rm", "-T", "hookline", "query", FAIL_ON_STALE_FINDINGS);
     long accepted = hookline("audit").path("accepted").asLong();
     compose.run(UP, "down");
     compose.run(UP, "up", "--detach");

@@ -2,12 +2,10 @@ package dev.hookline.simulator.system;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.demo.DemoOrders;
 import dev.hookline.simulator.demo.DemoWorkload;
@@ -36,9 +34,10 @@ import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * End-to-end test of the archive on an empty home. The demo sends valid, duplicate and invalid
- * deliveries and kills the active TaskManager during a checkpoint. Each acknowledged delivery must
- * be stored once, and counted once in rows, hourly activity and the insert-counting view.
+ * End-to-end test of the archive on an empty data directory. The demo sends valid, duplicate and
+ * invalid deliveries and kills the active TaskManager during a checkpoint. Each acknowledged
+ * delivery must be stored once, and counted once in rows, hourly activity and the insert-counting
+ * view.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Tag("core")
@@ -55,7 +54,7 @@ class DemoIT {
   /** The demo stays up for the tests of its web page and of the commands. */
   @BeforeAll
   static void runTheDemo() throws IOException {
-    Homes.empty(HOME);
+    TestDirectories.empty(HOME);
     archive = Archive.assemble(HOME.resolveSibling("demo-it-archive"));
     // A process that a shell starts in the background ignores Ctrl-C, and so do its children.
     List<String> command =
@@ -176,25 +175,6 @@ class DemoIT {
     assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
     assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
 
-    // The demo sends only the newest events. A pull request that was opened before has no parts.
-    JsonNode leadTime =
-        Installation.load(new Home(HOME).installationFile(), System.getenv())
-            .analyst()
-            .query(
-                Sql.of(
-                    """
-                    SELECT avg(coding_seconds) AS coding, avg(pickup_seconds) AS pickup,
-                      avg(review_seconds) AS review, avg(deploy_seconds) AS deploy, avg(lead_seconds) AS total
-                    FROM v_changes
-                    WHERE org = 'acme' AND counted AND coding_seconds IS NOT NULL AND deployed_at > now() - INTERVAL 4 WEEK"""))
-            .at("/data/0");
-    double parts = 0;
-    for (String part : List.of("coding", "pickup", "review", "deploy")) {
-      assertThat(leadTime.path(part).asDouble()).as(part).isPositive();
-      parts += leadTime.path(part).asDouble();
-    }
-    assertThat(parts).isCloseTo(leadTime.path("total").asDouble(), within(1.0));
-
     JsonNode audit = demo.path("audit");
     assertThat(audit.path("settled").asBoolean()).isTrue();
     assertThat(audit.path("accepted").asInt()).isEqualTo(EVENTS);
@@ -213,8 +193,7 @@ class DemoIT {
             "aggregate_difference",
             "view_difference",
             "object_difference",
-            "unverified_objects",
-            "fact_difference")) {
+            "unverified_objects")) {
       assertThat(audit.path(field).asInt(-1)).as(field).isZero();
     }
     assertThat(audit.path("view_cells").asInt()).isPositive();

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.StackState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
-/** Runs commands of the packaged distribution against the local stack of a home. */
-record StackUnderTest(Path home, Map<String, String> environment) {
+/** Runs commands of the packaged distribution against the local stack of a data directory. */
+public record StackUnderTest(Path home, Map<String, String> environment) {
 
-  static final Duration TIMEOUT = Duration.ofMinutes(5);
+  public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
    * A command that a slow machine leaves inconclusive is run again. All commands are idempotent.
@@ -30,11 +33,11 @@ record StackUnderTest(Path home, Map<String, String> environment) {
       List.of("gateway", "admin", "kafka", "flink", "clickhouse", "worker");
 
   /** Polls once a second, because a command or a query takes CPU time from the stack. */
-  static ConditionFactory poll(String what) {
+  public static ConditionFactory poll(String what) {
     return await(what).atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
   }
 
-  void awaitAllUp() {
+  public void awaitAllUp() {
     poll("all parts to be up").untilAsserted(this::assertAllUp);
   }
 
@@ -48,14 +51,38 @@ record StackUnderTest(Path home, Map<String, String> environment) {
     assertThat(status.path("job_state").asText()).isEqualTo("RUNNING");
   }
 
-  void awaitQuery(String sql, String expected) {
+  public void awaitQuery(String sql, String expected) {
     poll(sql).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
   }
 
-  String query(String sql) {
+  public String query(String sql) {
     CommandRun run = run("query", sql, "--format", "TSV");
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out().strip();
+  }
+
+  /** Reads the installation file of the stack. */
+  public Installation installation() {
+    return Installation.load(new Home(home).installationFile(), environment);
+  }
+
+  /** Sends a webhook of GitHub until it is acknowledged. */
+  public void deliver(Webhook webhook) throws IOException {
+    Path body = Files.write(home.resolve("webhook.json"), webhook.body());
+    String[] send = {
+      "send",
+      "--source=github",
+      "--event=" + webhook.eventType(),
+      "--body=" + body,
+      "--delivery=" + webhook.deliveryId()
+    };
+    await("the delivery to be acknowledged")
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () -> {
+              CommandRun sent = run(send);
+              assertThat(sent.exitCode()).as("%s%s", sent.out(), sent.err()).isZero();
+            });
   }
 
   void kill(String name) {
@@ -67,7 +94,7 @@ record StackUnderTest(Path home, Map<String, String> environment) {
         .until(() -> process(name).pid() != process.pid());
   }
 
-  ProcessHandle process(String name) {
+  public ProcessHandle process(String name) {
     return state().processes().stream()
         .filter(process -> process.name().equals(name))
         .flatMap(process -> ProcessHandle.of(process.pid()).stream())
@@ -88,7 +115,7 @@ record StackUnderTest(Path home, Map<String, String> environment) {
   }
 
   /** Runs a command that must succeed, and returns its JSON. */
-  JsonNode succeed(String... arguments) throws IOException {
+  public JsonNode succeed(String... arguments) throws IOException {
     CommandRun run = run(arguments);
     for (int runs = 1; runs < MAX_RUNS && run.exitCode() == ExitCode.ERROR; runs++) {
       run = run(arguments);
@@ -97,7 +124,7 @@ record StackUnderTest(Path home, Map<String, String> environment) {
     return run.json();
   }
 
-  CommandRun run(String... arguments) {
+  public CommandRun run(String... arguments) {
     return CommandRun.run(
         home, Path.of(System.getProperty("hookline.dist")), environment, arguments);
   }

@@ -2,8 +2,8 @@
  * The simulated company. It drives the objects of {@link dev.hookline.simulator.organisation}.
  *
  * <p>{@link dev.hookline.simulator.acme.AcmeHistory} gives the company the demo's services and
- * story. {@link
- * dev.hookline.simulator.acme.OrganisationHistory} gives it any size, for tests and benchmarks.
+ * story. {@link dev.hookline.simulator.acme.OrganisationHistory} gives it any size, for tests and
+ * benchmarks.
  *
  * <p>A later run of the demo recognizes stored webhooks by their delivery ids. So the demo's
  * history must keep its order of random numbers and of generated ids. {@code AcmeHistoryTest}

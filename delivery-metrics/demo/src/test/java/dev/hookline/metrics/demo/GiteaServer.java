@@ -1,4 +1,4 @@
-package dev.hookline.simulator.system;
+package dev.hookline.metrics.demo;
 
 import static dev.hookline.simulator.system.StackUnderTest.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;

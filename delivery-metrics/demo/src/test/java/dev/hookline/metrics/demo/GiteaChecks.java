@@ -1,64 +1,60 @@
-package dev.hookline.simulator.system;
+package dev.hookline.metrics.demo;
 
-import static dev.hookline.simulator.system.GiteaOracle.seconds;
-import static dev.hookline.simulator.system.GiteaTeam.REPOSITORY;
+import static dev.hookline.metrics.demo.GiteaOracle.seconds;
+import static dev.hookline.metrics.demo.GiteaTeam.REPOSITORY;
 import static dev.hookline.simulator.system.StackUnderTest.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.installation.Installation;
+import dev.hookline.metrics.demo.GiteaOracle.Change;
+import dev.hookline.metrics.demo.GiteaOracle.Release;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.simulator.system.GiteaOracle.Change;
-import dev.hookline.simulator.system.GiteaOracle.Release;
-import dev.hookline.standalone.supervisor.Home;
-import dev.hookline.testsupport.junit.CondaProgram;
+import dev.hookline.simulator.system.StackUnderTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
  * A team works in a real Gitea, which sends its webhooks to a local stack. Hookline's results must
- * equal those from git and Gitea's API, although a TaskManager is killed.
+ * equal those from git and Gitea's API, although a TaskManager is killed. {@link MetricsStackIT}
+ * runs this test last, because it replaces the catalog.
  */
-class GiteaIT {
+abstract class GiteaChecks {
 
-  private static final Path HOME =
-      Path.of(System.getProperty("hookline.root"), "target", "gitea-it");
   private static final String NULL = "\\N";
 
-  @AutoClose private GiteaServer gitea;
-  private StackUnderTest stack;
+  private final StackUnderTest stack;
+  private final GiteaServer gitea;
   private GiteaTeam team;
 
-  @AfterEach
-  void stopStack() {
-    if (stack != null) {
-      stack.run("down");
-    }
+  GiteaChecks(StackUnderTest stack, GiteaServer gitea) {
+    this.stack = stack;
+    this.gitea = gitea;
+  }
+
+  /** Returns the variables with which a stack reads from Gitea, and comments there. */
+  static Map<String, String> environment(GiteaServer gitea) throws Exception {
+    return Map.of(
+        "HOOKLINE_GITEA_COMMENTS_URL", gitea.url() + "/api/v1",
+        "HOOKLINE_GITEA_COMMENTS_AUTH", "Bearer " + gitea.token("write:issue"),
+        "HOOKLINE_GITEA_TOKEN", gitea.token("read:repository"));
   }
 
   @Test
   void linksAndTimesEqualThoseOfGitAndGiteaAndEachLiveChangeGetsOneComment() throws Exception {
-    Path program = new CondaProgram("gitea", "gitea", "1.25.5").findOrSkip();
-    Homes.empty(HOME);
-    gitea = new GiteaServer(program, HOME.resolve("gitea.log"));
-    gitea.createUsers();
-    team = new GiteaTeam(gitea, HOME.resolve("clone"));
-    startStack();
+    team = new GiteaTeam(gitea, stack.home().resolve("clone"));
+    applyCatalog();
     connect();
 
     shipFirstRelease();
@@ -79,18 +75,11 @@ class GiteaIT {
     assertThat(audit.get("rejected").asLong()).isZero();
   }
 
-  private void startStack() throws Exception {
-    Map<String, String> environment = new HashMap<>(System.getenv());
-    environment.put("HOOKLINE_GITEA_COMMENTS_URL", gitea.url() + "/api/v1");
-    environment.put("HOOKLINE_GITEA_COMMENTS_AUTH", "Bearer " + gitea.token("write:issue"));
-    environment.put("HOOKLINE_ALERT_NETWORK", "private");
-    environment.put("HOOKLINE_GITEA_TOKEN", gitea.token("read:repository"));
-    stack = new StackUnderTest(HOME, environment);
-    stack.succeed("up", "--detach", "--with=outbox", "--json");
-    stack.awaitAllUp();
+  private void applyCatalog() throws Exception {
     Path catalog =
         Files.writeString(
-            HOME.resolve("releases.yaml"), "{organisation: acme, deployments: [{by: release}]}");
+            stack.home().resolve("releases.yaml"),
+            "{organisation: acme, deployments: [{by: release}]}");
     output("catalog", "apply", catalog.toString());
   }
 
@@ -115,10 +104,8 @@ class GiteaIT {
 
   /** The rule starts after an organisation's first event, and skips earlier deployments. */
   private void awaitCommentRule() {
-    Installation installation =
-        Installation.load(new Home(HOME).installationFile(), stack.environment());
     String sql = "SELECT org FROM outbox_rule_starts WHERE rule = 'live-on-gitea'";
-    try (OutboxDatabase outbox = new OutboxDatabase(installation.outbox())) {
+    try (OutboxDatabase outbox = new OutboxDatabase(stack.installation().outbox())) {
       eventually(() -> assertThat(outbox.query(sql, row -> row.getString(1))).contains("acme"));
     }
   }
@@ -162,9 +149,9 @@ class GiteaIT {
     awaitRows(
         """
         SELECT ifNull(toString(number), sha), toUnixTimestamp(first_commit_at), counted, deployment_id, link_method, lead_seconds
-        FROM v_changes
+        FROM v_changes WHERE source = 'gitea'
         """,
-        changes.stream().map(GiteaIT::changeRow).toList());
+        changes.stream().map(GiteaChecks::changeRow).toList());
   }
 
   private static String changeRow(Change change) {
@@ -182,7 +169,7 @@ class GiteaIT {
         """
         SELECT reviews, toUnixTimestamp(first_review_at) AS reviewed, toUnixTimestamp(approved_at) AS approved,
             pickup_seconds, review_seconds
-        FROM v_pull_requests WHERE number = %s
+        FROM v_pull_requests WHERE source = 'gitea' AND number = %s
         """
             .formatted(request.get("number"));
     JsonNode row = stack.succeed("query", sql, "--format=JSONEachRow");
@@ -215,7 +202,7 @@ class GiteaIT {
   private void assertComments(GiteaOracle oracle) throws Exception {
     for (JsonNode request : oracle.pullRequests()) {
       String path = REPOSITORY + "/issues/" + request.get("number") + "/comments";
-      List<String> expected = oracle.releaseOf(request).map(GiteaIT::comment).stream().toList();
+      List<String> expected = oracle.releaseOf(request).map(GiteaChecks::comment).stream().toList();
       eventually(
           () ->
               assertThat(gitea.get(path).findValuesAsText("body"))

@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Directories that tests over whole stacks begin with. */
-final class Homes {
+public final class TestDirectories {
 
-  private Homes() {}
+  private TestDirectories() {}
 
   /** Makes the directory, or removes all that is in it. */
-  static void empty(Path home) throws IOException {
+  public static void empty(Path home) throws IOException {
     if (Files.exists(home)) {
       try (Stream<Path> files = Files.walk(home)) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

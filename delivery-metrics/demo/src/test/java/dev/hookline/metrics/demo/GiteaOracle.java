@@ -1,6 +1,6 @@
-package dev.hookline.simulator.system;
+package dev.hookline.metrics.demo;
 
-import static dev.hookline.simulator.system.GiteaTeam.REPOSITORY;
+import static dev.hookline.metrics.demo.GiteaTeam.REPOSITORY;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.OffsetDateTime;
