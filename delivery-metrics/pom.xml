@@ -23,6 +23,7 @@
     <module>worker</module>
     <module>console</module>
     <module>demo</module>
+    <module>trials</module>
   </modules>
 
   <properties>

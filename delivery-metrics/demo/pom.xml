@@ -23,7 +23,8 @@
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-console</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><scope>test</scope><type>test-jar</type></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>

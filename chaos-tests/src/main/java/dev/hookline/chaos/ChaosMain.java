@@ -5,6 +5,7 @@ import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.run.ChaosReport;
 import dev.hookline.chaos.run.ChaosRun;
 import dev.hookline.chaos.run.ChaosSettings;
+import dev.hookline.chaos.run.FaultKinds;
 import dev.hookline.chaos.run.Schedule;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -16,9 +17,7 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -65,7 +64,7 @@ public final class ChaosMain implements Callable<Integer> {
       description =
           "Only these kinds of fault (default: all that lose no data): ${COMPLETION-CANDIDATES}.",
       completionCandidates = Labels.class)
-  private List<String> faults = FaultKind.defaults().stream().map(FaultKind::label).toList();
+  private List<String> faults = FaultKinds.DEFAULTS.stream().map(FaultKind::label).toList();
 
   @Option(names = "--mutants", description = "Test the checkers on broken versions of the product.")
   private boolean mutants;
@@ -183,12 +182,13 @@ public final class ChaosMain implements Callable<Integer> {
   }
 
   private static FaultKind kind(String label) {
-    Labels labels = new Labels();
-    if (!labels.contains(label)) {
-      throw HooklineException.error(
-          "unknown fault '" + label + "'; use one of " + String.join(", ", labels));
+    for (FaultKind kind : FaultKinds.ALL) {
+      if (kind.label().equals(label)) {
+        return kind;
+      }
     }
-    return FaultKind.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
+    throw HooklineException.error(
+        "unknown fault '" + label + "'; use one of " + String.join(", ", new Labels()));
   }
 
   /** The labels of all kinds of fault. */
@@ -196,7 +196,7 @@ public final class ChaosMain implements Callable<Integer> {
     private static final long serialVersionUID = 1L;
 
     Labels() {
-      super(Arrays.stream(FaultKind.values()).map(FaultKind::label).toList());
+      super(FaultKinds.ALL.stream().map(FaultKind::label).toList());
     }
   }
 }

@@ -13,7 +13,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * Waits for a precondition or an effect of a fault. A timeout means that the fault had no effect.
  */
-final class Await {
+public final class Await {
 
   /** Long enough for a recovery on a slow machine. */
   static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -53,7 +53,8 @@ final class Await {
     return value(description, () -> Optional.of(request.get().orElseThrow()));
   }
 
-  static void until(String description, Callable<Boolean> condition)
+  /** Polls until the condition holds. */
+  public static void until(String description, Callable<Boolean> condition)
       throws FaultHadNoEffectException, InterruptedException {
     value(description, () -> Optional.of(condition.call()).filter(met -> met));
   }

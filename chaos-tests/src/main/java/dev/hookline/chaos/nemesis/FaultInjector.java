@@ -8,8 +8,9 @@ import java.util.Optional;
  * Injects one fault, once. Every step has a timeout. Steps that return a string return the evidence
  * of the effect, which may be empty. They throw {@link FaultHadNoEffectException} if it is missing.
  */
-interface FaultInjector {
+public interface FaultInjector {
 
+  /** Injects the fault. */
   String inject() throws FaultHadNoEffectException, IOException, InterruptedException;
 
   /** Verifies the effect at the end of the fault's duration. */

@@ -1,120 +1,42 @@
 package dev.hookline.chaos.nemesis;
 
-import static dev.hookline.chaos.nemesis.Resource.CLICKHOUSE;
-import static dev.hookline.chaos.nemesis.Resource.GATEWAY;
-import static dev.hookline.chaos.nemesis.Resource.JOB;
-import static dev.hookline.chaos.nemesis.Resource.KAFKA;
-import static dev.hookline.chaos.nemesis.Resource.REDIS;
-import static dev.hookline.chaos.nemesis.Resource.WORKER;
-
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
-/**
- * The kinds of fault. docs/reference/chaos-reference.md describes each one and the proof of its
- * effect.
- */
-public enum FaultKind {
-  KILL_GATEWAY(Requirement.ANY, GATEWAY),
-  KILL_KAFKA(Requirement.ONE_BROKER, KAFKA),
-  KILL_REDIS(Requirement.ANY, REDIS),
-  KILL_TASKMANAGER(Requirement.ANY, JOB),
-  KILL_JOBMANAGER(Requirement.ANY, JOB),
-  KILL_CLICKHOUSE(Requirement.ANY, CLICKHOUSE),
-  PAUSE_GATEWAY(Requirement.ANY, GATEWAY),
-  PAUSE_KAFKA(Requirement.ONE_BROKER, KAFKA),
-  PAUSE_REDIS(Requirement.ANY, REDIS),
-  PAUSE_TASKMANAGER(Requirement.ANY, JOB),
-  PAUSE_JOBMANAGER(Requirement.ANY, JOB),
-  PAUSE_CLICKHOUSE(Requirement.ANY, CLICKHOUSE),
-  RESTART_GATEWAY(Requirement.ANY, GATEWAY),
-  RESTART_KAFKA(Requirement.ONE_BROKER, KAFKA),
-  RESTART_REDIS(Requirement.ANY, REDIS),
-  RESTART_TASKMANAGER(Requirement.ANY, JOB),
-  RESTART_JOBMANAGER(Requirement.ANY, JOB),
-  RESTART_CLICKHOUSE(Requirement.ANY, CLICKHOUSE),
-  KILL_IN_CHECKPOINT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
-  KILL_BEFORE_COMMIT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
-  KILL_BEFORE_RESPONSE(Requirement.ONE_BROKER, GATEWAY, KAFKA),
-  FLUSH_REDIS(Requirement.ANY, REDIS),
-  CUT_KAFKA(Requirement.ONE_BROKER, KAFKA),
-  CUT_REDIS(Requirement.ANY, REDIS),
-  CUT_CLICKHOUSE(Requirement.ANY, CLICKHOUSE),
-  DELAY_KAFKA(Requirement.ONE_BROKER, KAFKA),
-  DELAY_REDIS(Requirement.ANY, REDIS),
-  DELAY_CLICKHOUSE(Requirement.ANY, CLICKHOUSE),
-  CUT_INSERT(Requirement.ANY, CLICKHOUSE, JOB, KAFKA),
-  DROP_RESPONSE(Requirement.ANY, CLICKHOUSE, JOB, KAFKA),
-  FULL_DISK(Requirement.SMALL_DISK, CLICKHOUSE, JOB, KAFKA),
-  BREAK_VIEW(Requirement.ANY, CLICKHOUSE, JOB, KAFKA),
-  ROLLING_RESTART(Requirement.ONE_BROKER, GATEWAY, KAFKA, REDIS, JOB, CLICKHOUSE),
-  RESCALE(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
-  SAVEPOINT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
-  JOB_DOWN(Requirement.ANY, JOB),
-  KILL_IN_FACTS(Requirement.ANY, WORKER, JOB, CLICKHOUSE, KAFKA),
-  ZOMBIE_TASKMANAGER(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
-  KILL_LEADER(Requirement.THREE_BROKERS, KAFKA),
-  RESTORE_CLICKHOUSE(Requirement.ONE_BROKER, Resource.values()),
-  LOSE_FLINK_STATE(Requirement.ONE_BROKER, Resource.values()),
-  LOSE_KAFKA(Requirement.ONE_BROKER, Resource.values());
+/** A kind of fault, which is either the pipeline's or a plugin's. */
+public sealed interface FaultKind permits PipelineFault, PluginFault {
 
   /** The stack that a kind needs. */
-  public enum Requirement {
+  enum Requirement {
     ANY,
     ONE_BROKER,
     THREE_BROKERS,
     SMALL_DISK
   }
 
-  private final Requirement requirement;
-
-  @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
-  private final Set<Resource> resources;
-
-  FaultKind(Requirement requirement, Resource... resources) {
-    this.requirement = requirement;
-    this.resources = Set.of(resources);
-  }
-
   /** Returns the name in commands and reports, such as {@code kill-kafka}. */
-  public String label() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
+  String label();
 
   /** Returns the stack that this kind needs. */
-  public Requirement requirement() {
-    return requirement;
+  default Requirement requirement() {
+    return Requirement.ANY;
   }
 
   /** Returns what this kind affects or depends on. */
-  public Set<Resource> resources() {
-    return resources;
-  }
+  Set<Resource> resources();
 
   /** Returns whether both kinds can take effect at the same time. */
-  public boolean canRunWith(FaultKind other) {
-    return Collections.disjoint(resources, other.resources);
-  }
-
-  /** Returns the kinds of a run without {@code --faults}. Faults that lose data take too long. */
-  public static List<FaultKind> defaults() {
-    return Arrays.stream(values()).filter(kind -> !kind.losesData()).toList();
+  default boolean canRunWith(FaultKind other) {
+    return Collections.disjoint(resources(), other.resources());
   }
 
   /** Returns whether a component loses its data, so that only the product's recovery heals it. */
-  public boolean losesData() {
-    return this == RESTORE_CLICKHOUSE || this == LOSE_FLINK_STATE || this == LOSE_KAFKA;
+  default boolean losesData() {
+    return false;
   }
 
   /** Returns whether the job can recover before the fault is healed. */
-  public boolean recoversWithoutHealing() {
-    return switch (this) {
-      case KILL_TASKMANAGER, KILL_IN_CHECKPOINT, KILL_BEFORE_COMMIT, KILL_JOBMANAGER, KILL_LEADER ->
-          true;
-      default -> false;
-    };
+  default boolean recoversWithoutHealing() {
+    return false;
   }
 }

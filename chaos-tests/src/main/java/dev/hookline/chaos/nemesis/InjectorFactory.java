@@ -11,13 +11,26 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Creates the injector for each kind of fault. */
-record InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
+final class InjectorFactory {
+
+  private final ChaosStack stack;
+  private final HistoryLog history;
+  private final Consumer<DataLoss> losses;
+
+  InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
+    this.stack = stack;
+    this.history = history;
+    this.losses = losses;
+  }
 
   FaultInjector create(Fault fault) {
+    if (fault.kind() instanceof PluginFault added) {
+      return added.injector().apply(stack);
+    }
     // Kinds such as kill-kafka end with the name of their component.
     String component = fault.kind().label().replaceFirst(".*-", "");
     int gateway = 1 + fault.choose(ChaosStack.GATEWAYS);
-    return switch (fault.kind()) {
+    return switch ((PipelineFault) fault.kind()) {
       case KILL_GATEWAY,
           KILL_KAFKA,
           KILL_REDIS,
@@ -54,7 +67,6 @@ record InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> 
       case RESCALE -> new JobInjectors.Rescale(stack, fault.choose(2) == 0 ? 4 : 1);
       case SAVEPOINT -> new JobInjectors.Savepoint(stack);
       case JOB_DOWN -> new JobInjectors.Down(stack);
-      case KILL_IN_FACTS -> new KillInFactsInjector(stack);
       case ZOMBIE_TASKMANAGER ->
           new ZombieInjector(stack, new PauseInjector(selector(component, gateway)));
       case KILL_LEADER -> new KillLeaderInjector(stack);

@@ -30,7 +30,7 @@ final class InsertInjector implements FaultInjector.OneShot {
     String table = TABLES.get(fault.choose(TABLES.size()));
     // The cut must lie inside the smallest possible block of the table.
     int bytes = MIN_CUT_BYTES + fault.choose(table.equals(EventRows.TABLE) ? 400 : 100);
-    boolean cut = fault.kind() == FaultKind.CUT_INSERT;
+    boolean cut = fault.kind() == PipelineFault.CUT_INSERT;
     armed = cut ? proxy.cutBodyAfter(table, bytes) : proxy.dropResponse(table);
     Await.until("an insert into " + table, armed::wasApplied);
     return cut

@@ -4,7 +4,7 @@ import dev.hookline.standalone.servers.ManagedService;
 import org.jspecify.annotations.Nullable;
 
 /** Sends SIGKILL to a process, and restarts it to heal. */
-final class KillInjector implements FaultInjector {
+public final class KillInjector implements FaultInjector {
 
   private final ProcessSelector selector;
   private ManagedService service;
@@ -15,7 +15,7 @@ final class KillInjector implements FaultInjector {
   }
 
   /** Kills a process, verifies that it is gone, and returns its pid. */
-  static long kill(ManagedService service) throws FaultHadNoEffectException {
+  public static long kill(ManagedService service) throws FaultHadNoEffectException {
     long pid = service.pid();
     service.kill();
     if (service.isAlive() || ProcessState.exists(pid)) {
@@ -24,7 +24,8 @@ final class KillInjector implements FaultInjector {
     return pid;
   }
 
-  static void restartIfDead(@Nullable ManagedService service) {
+  /** Restarts a process, unless it is null or runs. */
+  public static void restartIfDead(@Nullable ManagedService service) {
     if (service != null && !service.isAlive()) {
       service.restart();
     }

@@ -1,9 +1,11 @@
 package dev.hookline.chaos.run;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.FaultResult;
@@ -14,9 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Formatter;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /** The result of a run. Its fields form the JSON report; see docs/reference/chaos-reference.md. */
@@ -30,6 +34,16 @@ public final class ChaosReport {
           .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .setVisibility(PropertyAccessor.FIELD, Visibility.ANY);
 
+  private static final List<Counter> COUNTERS =
+      List.of(
+          new Counter("NoLoss", "lost", "lost"),
+          new Counter("NoDuplicates", "duplicated", "duplicated"),
+          new Counter("NothingInvented", "invented", "invented"),
+          new Counter("PayloadIntact", "payload_mismatch", "payloads"),
+          new Counter("ViewsAgree", "view_difference", "views"),
+          new Counter("AggregatesAgree", "aggregate_difference", "aggregates"),
+          new Counter("ObjectsAgree", "object_difference", "objects"));
+
   private final long seed;
   private final String commit;
   private boolean complete;
@@ -38,20 +52,16 @@ public final class ChaosReport {
   private final FaultCounts faults = new FaultCounts();
   private DeliveryCounts deliveries = new DeliveryCounts(0, 0, 0, 0);
   private long rows;
-  private long lost;
-  private long duplicated;
-  private long invented;
-  private long payloadMismatch;
-  private long viewDifference;
-  private long aggregateDifference;
-  private long objectDifference;
-  private long factDifference;
+  @JsonIgnore private final Map<Counter, Long> violations = new LinkedHashMap<>();
   private final Map<String, DurationStats> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
   private final MutantCounts mutants = new MutantCounts();
   private final Map<String, String> skipped = new TreeMap<>();
   private final List<Finding> failures = new ArrayList<>();
   private final List<Finding> inconclusive = new ArrayList<>();
+
+  /** Counts the violations of a checker, as a field of the JSON and under a label in the text. */
+  public record Counter(String checker, String field, String label) {}
 
   private static final class FaultCounts {
     private int injected;
@@ -78,6 +88,8 @@ public final class ChaosReport {
   public ChaosReport(long firstSeed, Path checkout) {
     this.seed = firstSeed;
     this.commit = GitVersion.of(checkout);
+    COUNTERS.forEach(counter -> violations.put(counter, 0L));
+    ChaosPlugin.ALL.forEach(plugin -> violations.put(plugin.counter(), 0L));
   }
 
   /** Adds a schedule. The field {@code schedules} counts it only if a fault took effect. */
@@ -93,14 +105,7 @@ public final class ChaosReport {
     }
     deliveries = deliveries.plus(result.deliveries);
     rows += result.newRows;
-    lost += result.countViolations("NoLoss");
-    duplicated += result.countViolations("NoDuplicates");
-    invented += result.countViolations("NothingInvented");
-    payloadMismatch += result.countViolations("PayloadIntact");
-    viewDifference += result.countViolations("ViewsAgree");
-    aggregateDifference += result.countViolations("AggregatesAgree");
-    objectDifference += result.countViolations("ObjectsAgree");
-    factDifference += result.countViolations(FactsAgree.NAME);
+    violations.replaceAll((counter, count) -> count + result.countViolations(counter.checker()));
     result.recoverySeconds.forEach(
         (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new DurationStats()).add(time));
     result.restarted.forEach(process -> restarted.merge(process, 1, Integer::sum));
@@ -150,7 +155,9 @@ public final class ChaosReport {
 
   /** Formats the report as JSON. */
   public String json() {
-    return JSON.valueToTree(this).toPrettyString();
+    ObjectNode json = JSON.valueToTree(this);
+    violations.forEach((counter, count) -> json.put(counter.field(), count));
+    return json.toPrettyString();
   }
 
   /** Writes the JSON to a file. */
@@ -178,16 +185,9 @@ public final class ChaosReport {
       text.format(
           "deliveries %d, %d acknowledged, %d unknown; %d rows%n",
           deliveries.sent(), deliveries.acknowledged(), deliveries.unknown(), rows);
-      text.format(
-          "violations %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects, %d facts%n",
-          lost,
-          duplicated,
-          invented,
-          payloadMismatch,
-          viewDifference,
-          aggregateDifference,
-          objectDifference,
-          factDifference);
+      StringJoiner counts = new StringJoiner(", ");
+      violations.forEach((counter, count) -> counts.add(count + " " + counter.label()));
+      text.format("violations %s%n", counts);
     }
     skipped.forEach((kind, reason) -> text.format("skipped    %s: %s%n", kind, reason));
     failures.forEach(finding -> text.format("%s", finding.line("FAILED")));

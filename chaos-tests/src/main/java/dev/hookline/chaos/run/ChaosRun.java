@@ -1,6 +1,7 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.clients.HooklineException;
@@ -49,8 +50,8 @@ public final class ChaosRun {
    */
   public ChaosReport run(Consumer<ChaosReport> onSchedule) throws InterruptedException {
     Instant deadline = settings.maxDuration().map(Instant.now()::plus).orElse(Instant.MAX);
-    boolean smallDisk = settings.kinds().contains(FaultKind.FULL_DISK) && canMount();
-    Set<FaultKind> skipped = smallDisk ? Set.of() : Set.of(FaultKind.FULL_DISK);
+    boolean smallDisk = settings.kinds().contains(PipelineFault.FULL_DISK) && canMount();
+    Set<FaultKind> skipped = smallDisk ? Set.of() : Set.of(PipelineFault.FULL_DISK);
     int failures = 0;
     try {
       for (int i = 0; i < settings.schedules() && Instant.now().isBefore(deadline); i++) {
@@ -131,7 +132,7 @@ public final class ChaosRun {
       SmallDisk.mount(directory, 1).close();
       return true;
     } catch (IOException e) {
-      report.skip(FaultKind.FULL_DISK.label(), e.getMessage());
+      report.skip(PipelineFault.FULL_DISK.label(), e.getMessage());
       return false;
     } finally {
       delete(directory);

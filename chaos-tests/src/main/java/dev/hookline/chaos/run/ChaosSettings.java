@@ -26,7 +26,7 @@ public record ChaosSettings(
 
   String reproduceCommand(long firstSeed, long count) {
     String faults =
-        kinds.equals(FaultKind.defaults())
+        kinds.equals(FaultKinds.DEFAULTS)
             ? ""
             : " --faults " + String.join(",", kinds.stream().map(FaultKind::label).toList());
     return "./hookline chaos --seed " + firstSeed + " --schedules " + count + faults;

@@ -3,6 +3,7 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
+import dev.hookline.chaos.nemesis.PipelineFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,11 +33,12 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
   private static final double P_AWAIT_RECOVERY = 0.6;
   private static final int FIRST_MILLIS = 4_000;
   private static final int GAP_MILLIS = 8_000;
+  private static final int[] DEFAULT_BOUNDS = {1, 9};
 
   /** Generates one to three faults of the given kinds. The first two may start together. */
   public static Schedule of(long seed, List<FaultKind> kinds) {
     boolean threeBrokers =
-        kinds.contains(FaultKind.KILL_LEADER)
+        kinds.contains(PipelineFault.KILL_LEADER)
             && (kinds.size() == 1 || Math.floorMod(seed, CYCLE) >= CYCLE - 2);
     List<FaultKind> order = new ArrayList<>(kinds);
     order.removeIf(
@@ -48,7 +50,7 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
     Collections.shuffle(order, new Random(SHUFFLE_SEED));
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     FaultKind first =
-        threeBrokers ? FaultKind.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
+        threeBrokers ? PipelineFault.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
     int faults = faultCount(random.nextDouble());
     int startMillis = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
     List<Step> steps = new ArrayList<>();
@@ -102,16 +104,19 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
 
   /** Interpolates between a minimum and a maximum in seconds. */
   static Duration duration(FaultKind kind, double fraction) {
-    int[] bounds =
-        switch (kind) {
-          case KILL_TASKMANAGER, KILL_JOBMANAGER -> new int[] {0, 3};
-          case PAUSE_TASKMANAGER -> new int[] {2, 12};
-          case PAUSE_JOBMANAGER -> new int[] {4, 14}; // longer than the JobManager's session of 3 s
-          case KILL_KAFKA, PAUSE_KAFKA, CUT_KAFKA -> new int[] {1, 7};
-          case DELAY_KAFKA, DELAY_REDIS, DELAY_CLICKHOUSE -> new int[] {4, 10};
-          case JOB_DOWN, SAVEPOINT, RESCALE -> new int[] {1, 5};
-          default -> new int[] {1, 9};
-        };
+    int[] bounds = kind instanceof PipelineFault known ? bounds(known) : DEFAULT_BOUNDS;
     return Duration.ofMillis((long) (1000 * (bounds[0] + fraction * (bounds[1] - bounds[0]))));
+  }
+
+  private static int[] bounds(PipelineFault kind) {
+    return switch (kind) {
+      case KILL_TASKMANAGER, KILL_JOBMANAGER -> new int[] {0, 3};
+      case PAUSE_TASKMANAGER -> new int[] {2, 12};
+      case PAUSE_JOBMANAGER -> new int[] {4, 14}; // longer than the JobManager's session of 3 s
+      case KILL_KAFKA, PAUSE_KAFKA, CUT_KAFKA -> new int[] {1, 7};
+      case DELAY_KAFKA, DELAY_REDIS, DELAY_CLICKHOUSE -> new int[] {4, 10};
+      case JOB_DOWN, SAVEPOINT, RESCALE -> new int[] {1, 5};
+      default -> DEFAULT_BOUNDS;
+    };
   }
 }

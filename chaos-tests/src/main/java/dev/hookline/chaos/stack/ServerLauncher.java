@@ -28,7 +28,7 @@ record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
       organisations:
       """;
 
-  /** Without an outbox the worker only computes facts, fills the typed table and audits. */
+  /** Without an outbox the worker sends no alerts, and runs its other tasks. */
   private static final String WORKER_SETTINGS =
       """
       listen: 127.0.0.1:%d

@@ -13,14 +13,14 @@ class FaultResultTest {
 
   @Test
   void recoveryStartsAtTheKillOrAtTheHealing() {
-    assertThat(result(FaultKind.KILL_BEFORE_COMMIT, true, INJECTED).recoveryStart())
+    assertThat(result(PipelineFault.KILL_BEFORE_COMMIT, true, INJECTED).recoveryStart())
         .isEqualTo(INJECTED);
-    assertThat(result(FaultKind.KILL_KAFKA, true, INJECTED).recoveryStart()).isEqualTo(HEALED);
+    assertThat(result(PipelineFault.KILL_KAFKA, true, INJECTED).recoveryStart()).isEqualTo(HEALED);
   }
 
   @Test
   void withoutAnEffectRecoveryStartsAtTheHealing() {
-    for (FaultKind kind : FaultKind.values()) {
+    for (FaultKind kind : PipelineFault.values()) {
       assertThat(result(kind, false, STARTED).recoveryStart()).as(kind.label()).isEqualTo(HEALED);
       assertThat(result(kind, false, INJECTED).recoveryStart()).as(kind.label()).isEqualTo(HEALED);
     }

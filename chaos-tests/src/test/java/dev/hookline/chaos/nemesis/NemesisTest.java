@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A fault without a proven effect must never count as effective. No passing run shows that. */
 class NemesisTest {
-  private static final Fault REDIS = fault(FaultKind.KILL_REDIS);
-  private static final Fault SAVEPOINT = fault(FaultKind.SAVEPOINT);
+  private static final Fault REDIS = fault(PipelineFault.KILL_REDIS);
+  private static final Fault SAVEPOINT = fault(PipelineFault.SAVEPOINT);
 
   @TempDir Path directory;
   private HistoryLog log;
@@ -89,9 +89,9 @@ class NemesisTest {
       List<FaultResult> result =
           run(
               Map.of(
-                  FaultKind.SAVEPOINT,
+                  PipelineFault.SAVEPOINT,
                   failing,
-                  FaultKind.KILL_REDIS,
+                  PipelineFault.KILL_REDIS,
                   new FailingInjector("nowhere")),
               List.of(SAVEPOINT, REDIS));
 
@@ -128,7 +128,7 @@ class NemesisTest {
           }
         };
 
-    FaultResult result = run(Map.of(FaultKind.KILL_REDIS, missed), List.of(REDIS)).get(0);
+    FaultResult result = run(Map.of(PipelineFault.KILL_REDIS, missed), List.of(REDIS)).get(0);
 
     assertThat(result.tookEffect()).isFalse();
     assertThat(result.injectedAt()).isEqualTo(injectedAt);
@@ -155,7 +155,7 @@ class NemesisTest {
           }
         };
 
-    assertThat(run(Map.of(FaultKind.KILL_REDIS, early), List.of(REDIS)).get(0).healedAt())
+    assertThat(run(Map.of(PipelineFault.KILL_REDIS, early), List.of(REDIS)).get(0).healedAt())
         .isEqualTo(healed);
   }
 
@@ -193,7 +193,7 @@ class NemesisTest {
           }
         };
 
-    FaultResult result = run(Map.of(FaultKind.KILL_REDIS, ineffective), List.of(REDIS)).get(0);
+    FaultResult result = run(Map.of(PipelineFault.KILL_REDIS, ineffective), List.of(REDIS)).get(0);
 
     assertThat(result.tookEffect()).isFalse();
     assertThat(result.evidence()).startsWith("no process found");
@@ -202,7 +202,7 @@ class NemesisTest {
 
   @Test
   void recordsStartAndEndOfAFaultInTheHistory() throws Exception {
-    run(Map.of(FaultKind.SAVEPOINT, new FailingInjector("heal")), List.of(SAVEPOINT));
+    run(Map.of(PipelineFault.SAVEPOINT, new FailingInjector("heal")), List.of(SAVEPOINT));
 
     assertThat(Files.readAllLines(directory.resolve("history.jsonl")))
         .satisfiesExactly(

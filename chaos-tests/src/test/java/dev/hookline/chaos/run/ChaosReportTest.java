@@ -9,8 +9,8 @@ import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Mutant;
 import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.Fault;
-import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultResult;
+import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class ChaosReportTest {
 
   private static ScheduleResult result(
       long seed, boolean tookEffect, List<Violation> violations, List<String> inconclusive) {
-    Fault fault = new Fault(FaultKind.KILL_KAFKA, 1, Duration.ZERO, Duration.ZERO);
+    Fault fault = new Fault(PipelineFault.KILL_KAFKA, 1, Duration.ZERO, Duration.ZERO);
     Instant time = Instant.EPOCH;
     ScheduleResult result = new ScheduleResult(seed);
     result.faults.add(new FaultResult(fault, tookEffect, "evidence", time, time, time, false));

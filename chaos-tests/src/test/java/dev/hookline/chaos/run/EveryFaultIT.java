@@ -1,6 +1,6 @@
 package dev.hookline.chaos.run;
 
-import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.nemesis.Resource;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
@@ -12,8 +12,8 @@ class EveryFaultIT {
   static final Schedule SCHEDULE =
       ShortSchedules.overlapping(
           20_268,
-          FaultKind.defaults().stream()
-              .filter(kind -> kind != FaultKind.KILL_LEADER)
+          FaultKinds.DEFAULTS.stream()
+              .filter(kind -> kind != PipelineFault.KILL_LEADER)
               .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
               .toList());
 

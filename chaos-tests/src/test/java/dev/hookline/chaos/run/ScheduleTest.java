@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
-import java.util.Arrays;
-import java.util.EnumSet;
+import dev.hookline.chaos.nemesis.PipelineFault;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
-  private static final List<FaultKind> ALL = Arrays.asList(FaultKind.values());
+  private static final List<FaultKind> ALL = FaultKinds.ALL;
 
   private static List<Schedule> hundred() {
     return LongStream.range(1, 101).mapToObj(seed -> Schedule.of(seed, ALL)).toList();
@@ -27,7 +27,7 @@ class ScheduleTest {
 
   @Test
   void aHundredSeedsReachEveryKindAndHaveOneAndAHalfFaultsEach() {
-    Set<FaultKind> reached = EnumSet.noneOf(FaultKind.class);
+    Set<FaultKind> reached = new HashSet<>();
     hundred().forEach(schedule -> schedule.faults().forEach(fault -> reached.add(fault.kind())));
 
     assertThat(reached).containsExactlyInAnyOrderElementsOf(ALL);
@@ -37,10 +37,12 @@ class ScheduleTest {
 
   @Test
   void theLongTestsInjectEveryKindButThoseThatLoseData() {
-    Set<FaultKind> expected =
-        EnumSet.complementOf(
-            EnumSet.of(
-                FaultKind.RESTORE_CLICKHOUSE, FaultKind.LOSE_FLINK_STATE, FaultKind.LOSE_KAFKA));
+    Set<FaultKind> expected = new HashSet<>(ALL);
+    expected.removeAll(
+        Set.of(
+            PipelineFault.RESTORE_CLICKHOUSE,
+            PipelineFault.LOSE_FLINK_STATE,
+            PipelineFault.LOSE_KAFKA));
     assertThat(List.of(EveryFaultIT.SCHEDULE, KillLeaderIT.SCHEDULE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
@@ -72,16 +74,17 @@ class ScheduleTest {
           .noneMatch(fault -> impossible.contains(fault.kind().requirement()));
     }
     assertThat(hundred()).anyMatch(schedule -> schedule.brokers() == 3);
-    assertThat(Schedule.of(1, List.of(FaultKind.KILL_LEADER)).brokers()).isEqualTo(3);
+    assertThat(Schedule.of(1, List.of(PipelineFault.KILL_LEADER)).brokers()).isEqualTo(3);
   }
 
   @Test
   void withoutRemovesKinds() {
-    Schedule schedule = ShortSchedules.inSequence(3, FaultKind.FULL_DISK, FaultKind.KILL_REDIS);
+    Schedule schedule =
+        ShortSchedules.inSequence(3, PipelineFault.FULL_DISK, PipelineFault.KILL_REDIS);
 
-    assertThat(schedule.without(Set.of(FaultKind.FULL_DISK)).faults())
+    assertThat(schedule.without(Set.of(PipelineFault.FULL_DISK)).faults())
         .extracting(Fault::kind)
-        .containsExactly(FaultKind.KILL_REDIS);
-    assertThat(schedule.without(EnumSet.allOf(FaultKind.class)).steps()).isEmpty();
+        .containsExactly(PipelineFault.KILL_REDIS);
+    assertThat(schedule.without(Set.copyOf(ALL)).steps()).isEmpty();
   }
 }

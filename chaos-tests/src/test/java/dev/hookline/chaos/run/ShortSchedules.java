@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -37,7 +39,7 @@ final class ShortSchedules {
   static Schedule inSequence(long seed, FaultKind... kinds) {
     List<Step> steps = Stream.of(kinds).map(kind -> new Step(List.of(fault(kind)), true)).toList();
     return new Schedule(
-        seed, List.of(kinds).contains(FaultKind.KILL_LEADER) ? 3 : 1, steps, MIN_TRAFFIC);
+        seed, List.of(kinds).contains(PipelineFault.KILL_LEADER) ? 3 : 1, steps, MIN_TRAFFIC);
   }
 
   /** Returns a schedule with up to three faults at a time, and no wait for the job's recovery. */
@@ -57,15 +59,12 @@ final class ShortSchedules {
     return new Schedule(seed, 1, steps, MIN_TRAFFIC);
   }
 
-  @SuppressWarnings("EnumOrdinal") // any number serves, as long as the kinds get different ones
   private static Fault fault(FaultKind kind) {
     // The sink's own tests break inserts of events. So these hit hourly activity and rejects.
+    // For the others any number serves, as long as the kinds get different ones.
     int choice =
-        switch (kind) {
-          case CUT_INSERT -> 2;
-          case DROP_RESPONSE -> 3;
-          default -> kind.ordinal();
-        };
+        Map.<FaultKind, Integer>of(PipelineFault.CUT_INSERT, 2, PipelineFault.DROP_RESPONSE, 3)
+            .getOrDefault(kind, FaultKinds.ALL.indexOf(kind));
     return new Fault(kind, choice, FIRST_FAULT_DELAY, Schedule.duration(kind, DURATION_FRACTION));
   }
 

@@ -1,11 +1,11 @@
 package dev.hookline.bench;
 
-import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.gateway.GatewayBench;
 import dev.hookline.bench.job.PipelineBench;
 import dev.hookline.bench.sink.SinkBench;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -15,13 +15,7 @@ import picocli.CommandLine.Command;
     description = "Measure throughput, latency and memory.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      FreshnessBench.class,
-      GatewayBench.class,
-      PipelineBench.class,
-      SinkBench.class,
-      AnalyticsBench.class
-    })
+    subcommands = {FreshnessBench.class, GatewayBench.class, PipelineBench.class, SinkBench.class})
 public final class BenchMain {
 
   private BenchMain() {}
@@ -29,6 +23,7 @@ public final class BenchMain {
   /** Runs the command and exits. */
   public static void main(String[] arguments) {
     CommandLine commandLine = new CommandLine(new BenchMain());
+    ServiceLoader.load(Benchmark.class).forEach(commandLine::addSubcommand);
     commandLine.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
           command.getErr().println("hookline bench: " + failure.getMessage());

@@ -25,7 +25,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A benchmark that starts real processes with new data. Only their logs are kept. */
+/**
+ * A benchmark that starts real processes with new data. Only their logs are kept. An application
+ * adds a subclass through {@link java.util.ServiceLoader}.
+ */
 @Command(
     mixinStandardHelpOptions = true,
     showDefaultValues = true,

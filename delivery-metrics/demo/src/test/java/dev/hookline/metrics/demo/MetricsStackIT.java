@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hookline.importer.fake.FakeHistoryServer;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.simulator.demo.AlertScenario;
 import dev.hookline.simulator.organisation.SimulatedCommit;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;

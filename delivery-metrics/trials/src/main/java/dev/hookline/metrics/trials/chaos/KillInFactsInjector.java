@@ -1,5 +1,9 @@
-package dev.hookline.chaos.nemesis;
+package dev.hookline.metrics.trials.chaos;
 
+import dev.hookline.chaos.nemesis.Await;
+import dev.hookline.chaos.nemesis.FaultHadNoEffectException;
+import dev.hookline.chaos.nemesis.FaultInjector;
+import dev.hookline.chaos.nemesis.KillInjector;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.hookline.bench.job;
+package dev.hookline.metrics.trials.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

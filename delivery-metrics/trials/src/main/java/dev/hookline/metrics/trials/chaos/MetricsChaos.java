@@ -1,7 +1,11 @@
-package dev.hookline.chaos.run;
+package dev.hookline.metrics.trials.chaos;
 
 import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.nemesis.PluginFault;
+import dev.hookline.chaos.nemesis.Resource;
+import dev.hookline.chaos.run.ChaosPlugin;
+import dev.hookline.chaos.run.ChaosReport;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactProgress;
@@ -10,17 +14,28 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/** Checks that the worker's facts equal a fresh computation. The job must have caught up. */
-final class FactsAgree {
+/** Kills the worker while it writes facts, and checks that the facts equal a fresh computation. */
+public final class MetricsChaos implements ChaosPlugin {
 
-  static final String NAME = "FactsAgree";
+  private static final String NAME = "FactsAgree";
 
-  private FactsAgree() {}
+  @Override
+  public List<PluginFault> faults() {
+    Set<Resource> resources =
+        Set.of(Resource.WORKER, Resource.JOB, Resource.CLICKHOUSE, Resource.KAFKA);
+    return List.of(new PluginFault("kill-in-facts", resources, KillInFactsInjector::new));
+  }
 
-  /** Waits for the worker, and compares. */
-  static List<Violation> check(
+  @Override
+  public ChaosReport.Counter counter() {
+    return new ChaosReport.Counter(NAME, "fact_difference", "facts");
+  }
+
+  @Override
+  public List<Violation> check(
       ClickHouseClient clickHouse, Duration timeout, Consumer<String> progress) {
     FactProgress facts = new FactProgress(clickHouse);
     Instant now = facts.read().now();

@@ -1,8 +1,8 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
 import static dev.hookline.bench.WebhookSender.ORG;
-import static dev.hookline.bench.analytics.GeneratedHistory.END;
-import static dev.hookline.bench.analytics.GeneratedHistory.SPAN;
+import static dev.hookline.metrics.trials.bench.GeneratedHistory.END;
+import static dev.hookline.metrics.trials.bench.GeneratedHistory.SPAN;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.bench.Benchmark;

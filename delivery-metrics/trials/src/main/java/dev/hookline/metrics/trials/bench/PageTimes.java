@@ -1,4 +1,4 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
 import static dev.hookline.bench.WebhookSender.ORG;
 

@@ -1,4 +1,4 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.WebhookSender;

@@ -1,6 +1,6 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
-import static dev.hookline.bench.analytics.GeneratedHistory.ORG;
+import static dev.hookline.metrics.trials.bench.GeneratedHistory.ORG;
 
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;

@@ -1,5 +1,5 @@
 /** Facts and panels on the history of a large organisation. */
 @NullMarked
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.metrics.trials.bench;
 
 import dev.hookline.simulator.organisation.SimulatedCommit;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;

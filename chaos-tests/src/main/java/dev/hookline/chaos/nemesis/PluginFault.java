@@ -1,0 +1,10 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A kind of fault that an application adds, with the factory of its injector. */
+public record PluginFault(
+    String label, Set<Resource> resources, Function<ChaosStack, FaultInjector> injector)
+    implements FaultKind {}

@@ -1,0 +1,27 @@
+package dev.hookline.metrics.trials.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.run.ChaosReport;
+import dev.hookline.chaos.run.FaultKinds;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** {@code EveryFaultIT} injects the fault and runs the check, because it loads the plugins. */
+class MetricsChaosTest {
+
+  @Test
+  void theFaultKeepsItsPlaceSoThatSeedsKeepTheirSchedules() {
+    assertThat(FaultKinds.DEFAULTS)
+        .map(FaultKind::label)
+        .containsSequence("job-down", "kill-in-facts", "zombie-taskmanager");
+  }
+
+  @Test
+  void theReportCountsTheFacts() {
+    ChaosReport report = new ChaosReport(1, Path.of(System.getProperty("hookline.root")));
+
+    assertThat(report.json()).contains("\"fact_difference\" : 0").doesNotContain("violations");
+  }
+}
