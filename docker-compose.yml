@@ -214,7 +214,7 @@ services:
     profiles: [commands]
     restart: "no"
 
-  # Computes the facts of the metrics, and imports and reconciles the connections. Alerts need HOOKLINE_OUTBOX.
+  # Runs the background tasks, such as audits, typed tables and reconciliation. Alerts need HOOKLINE_OUTBOX.
   # One only: two could count a GitLab event twice.
   worker:
     <<: *ours

@@ -42,6 +42,23 @@ jobs:
       - name: Build the sink as a library, and the example against it
         run: dev/releases/sink
 
+  pipeline-alone:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - name: Build a copy without the application, and run its demo
+        run: dev/pipeline-demo
+
   jdk-25:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

@@ -11,7 +11,9 @@ FROM maven:3.9.11-eclipse-temurin-17 AS dist
 COPY --from=examples /usr/local /usr/local
 WORKDIR /hookline
 COPY . .
-RUN MAVEN_ARGS="-pl dev/simulator/commands -am" ./hookline build
+# The application's demo needs all that the images have. Without the application, the pipeline's demo does.
+RUN module=delivery-metrics/demo && { [ -d "$module" ] || module=dev/simulator/commands; } \
+  && MAVEN_ARGS="-pl $module -am" ./hookline build
 # The pipeline's alert rules, and those of the application.
 RUN mkdir /rules && find . -path '*/conf/rules/*.sql' ! -path './target/*' -exec cp -t /rules {} +
 

@@ -9,7 +9,8 @@ import { join } from 'node:path';
 const [bomFile, echartsFile, directory] = process.argv.slice(2);
 const bom = JSON.parse(readFileSync(bomFile));
 const sha256 = (file) => createHash('sha256').update(readFileSync(file)).digest('hex');
-const own = (name) => bom.components.find((one) => one.group === 'dev.hookline' && one.name === name);
+const isOwn = (component) => component.group?.startsWith('dev.hookline');
+const own = (name) => bom.components.find((one) => isOwn(one) && one.name === name);
 const edgesOf = (ref) => bom.dependencies.find((one) => one.ref === ref).dependsOn;
 const shipped = new Set();
 
@@ -90,5 +91,5 @@ bom.dependencies = bom.dependencies
   .map(({ ref, dependsOn }) => ({ ref, dependsOn: dependsOn.filter((next) => shipped.has(next)) }));
 
 writeFileSync(join(directory, 'sbom.cdx.json'), `${JSON.stringify(bom, null, 2)}\n`);
-const others = bom.components.filter((one) => one.group !== 'dev.hookline');
+const others = bom.components.filter((one) => !isOwn(one));
 writeFileSync(join(directory, 'THIRD-PARTY.txt'), others.map(licenseLine).sort().join(''));

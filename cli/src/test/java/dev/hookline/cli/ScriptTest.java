@@ -148,6 +148,20 @@ class ScriptTest {
   }
 
   @Test
+  void aDeletedModuleLeavesNoJarInTheBuild() throws Exception {
+    Path pom = Files.createFile(Files.createDirectory(root.resolve("extra")).resolve("pom.xml"));
+    run(script("status"));
+    Path lib = Files.createDirectories(root.resolve("target/dist/lib/worker"));
+    Path jar = Files.createFile(lib.resolve("extra.jar"));
+
+    Files.delete(pom);
+    run(script("status"));
+
+    assertThat(calls()).containsExactly("mvn", "java", "mvn", "java");
+    assertThat(jar).doesNotExist();
+  }
+
+  @Test
   void aFailedBuildShowsItsErrorsAndRunsNothing() throws Exception {
     ProcessBuilder builder = script("status");
     builder.environment().put("FAKE_FAILURE", "A.java:[1,1] ';' expected");
