@@ -75,7 +75,7 @@ public final class OwnTables {
 
   /**
    * Makes the tables match the files, and replaces each table whose last refresh failed. Needs the
-   * migration's user. It throws no exception, because own tables must stop nothing else.
+   * migration's user. It throws no exception, because derived tables must stop nothing else.
    *
    * @param cluster on which the typed tables are replicated; empty for one server
    * @return false if it has reported an error
@@ -160,8 +160,8 @@ public final class OwnTables {
         migrator.apply(name, Settings.load(file, TypedTableFile.class, Map.of()));
       } catch (SettingException e) {
         // Within braces, YAML ends a value at its first comma or bracket.
-        boolean isSplit = String.valueOf(e.getMessage()).matches(".*(\\): is unknown|YAML).*");
-        reportError(e.getMessage() + (isSplit ? " (quote a value that has , or [)" : ""));
+        boolean mayBeSplit = e.isMalformed();
+        reportError(e.getMessage() + (mayBeSplit ? " (quote a value that has , or [)" : ""));
       } catch (HooklineException e) {
         reportError(file + ": " + reason(e));
       }
@@ -205,7 +205,7 @@ public final class OwnTables {
     // After an erasure, the other table could be refreshed later than this table.
     require(
         !withoutTypedTables.contains(database) && !select.matches("(?s).*\\bmerge\\(.*"),
-        "it must not read an own table, or use merge(); read the views or a typed table");
+        "it must not read a derived table, or use merge(); read the views or a typed table");
     return """
         REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()
         DEFINER = hookline_tables SQL SECURITY DEFINER AS (%s)"""
@@ -239,7 +239,7 @@ public final class OwnTables {
   }
 
   private List<Table> tables() {
-    // Without the grants for own tables, a user sees none and may not read their refreshes.
+    // Without the grants for derived tables, a user sees none and may not read their refreshes.
     Sql exists = Sql.of("SELECT name FROM system.databases WHERE name = {own:String}");
     return client.strings(exists.bind("own", database)).isEmpty()
         ? List.of()

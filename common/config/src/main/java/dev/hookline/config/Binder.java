@@ -192,7 +192,7 @@ record Binder(References references) {
 
   private static void validateKey(String path, String name, List<String> knownKeys) {
     if (!knownKeys.contains(name)) {
-      throw new SettingException(
+      throw SettingException.malformed(
           child(path, name),
           "is unknown; did you mean %s? Known here: %s"
               .formatted(

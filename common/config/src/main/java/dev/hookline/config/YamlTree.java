@@ -68,7 +68,7 @@ final class YamlTree {
           UNQUOTED_MARK.matcher(line).find()
               ? "; put a value in quotes if it starts with '!' or '*'"
               : "";
-      return new SettingException(
+      return SettingException.malformed(
           "line " + (index + 1), "is not valid YAML: " + marked.getProblem() + advice);
     }
     return new SettingException(
