@@ -1,5 +1,7 @@
 package dev.hookline.chaos.upgrade;
 
+import dev.hookline.clients.clickhouse.Sql;
+import java.io.File;
 import static dev.hookline.chaos.stack.RunningStack.TIMEOUT;
 import static dev.hookline.chaos.stack.RunningStack.await;
 import static dev.hookline.chaos.stack.RunningStack.execute;
@@ -60,12 +62,15 @@ class ReleaseRecorder {
   /** The job's state is kept at least as long as the topic's records. */
   private static final Duration RETENTION = Duration.ofDays(50 * 365);
 
-  /** ClickHouse does not list the columns of a view with parameters. */
-  private static final List<String> VIEWS_WITH_PARAMETERS =
-      List.of(
-          "v_dora(org = 'acme', repo_id = 0, team = '', service = '', period = 'week', tz = 'UTC',"
-              + " `from` = '2026-01-01 00:00:00', `to` = '2026-02-01 00:00:00')",
-          "v_review_queue(at = '2026-02-01 00:00:00')");
+  /** Adds the built command's plugins, so that the stack has all schemas of the build. */
+  static final String CLASS_PATH =
+      RunningStack.CLASS_PATH + File.pathSeparator + System.getProperty("hookline.dist") + "/lib/cli/*";
+
+  /** ClickHouse does not list the columns of a view with parameters, but its comment has a call. */
+  private static final String CALLS_OF_VIEWS =
+      """
+      SELECT extract(comment, 'SELECT [*] FROM (.+[)])') AS call FROM system.tables
+      WHERE database = currentDatabase() AND startsWith(name, 'v_') AND call <> '' ORDER BY name""";
 
   /** docs/reference/stability.md lists the columns that are left out. */
   private static final String STABLE_COLUMNS =
@@ -90,11 +95,8 @@ class ReleaseRecorder {
         "\nkafka:\n",
         "\nkafka:\n  retention: " + RETENTION.toDays() + "d\n");
     Map<String, String> enoughSlots = Map.of("HOOKLINE_TASK_MANAGERS", "2");
-    try (RunningStack stack = new RunningStack(home, RunningStack.CLASS_PATH, enoughSlots)) {
+    try (RunningStack stack = new RunningStack(home, CLASS_PATH, enoughSlots)) {
       keepRecords(stack);
-      CommandRun catalog =
-          stack.run("catalog", "apply", home.resolve("conf/demo-catalog.yaml").toString());
-      assertThat(catalog.exitCode()).as("%s", catalog).isZero();
       Delivery.send(Stage.STORED.of(deliveries), stack.installation);
       stack.audit();
       Files.write(release.resolve("views.tsv"), stableColumns(stack));
@@ -159,7 +161,7 @@ class ReleaseRecorder {
 
   private static List<String> stableColumns(RunningStack stack) {
     List<String> columns = new ArrayList<>(stack.rows(STABLE_COLUMNS));
-    for (String view : VIEWS_WITH_PARAMETERS) {
+    for (String view : stack.installation.requireWriter().strings(Sql.of(CALLS_OF_VIEWS))) {
       for (String row : stack.rows("DESCRIBE (SELECT * FROM " + view + ")")) {
         columns.add(view + "\t" + row.strip());
       }

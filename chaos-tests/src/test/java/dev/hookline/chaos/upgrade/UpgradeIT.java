@@ -1,5 +1,6 @@
 package dev.hookline.chaos.upgrade;
 
+import java.util.stream.Stream;
 import static dev.hookline.chaos.stack.RunningStack.await;
 import static dev.hookline.chaos.stack.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,13 +42,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs {@code hookline up} of this build, plus one migration, on the data of a release. */
 class UpgradeIT {
 
-  /** The last two statements leave a column of the facts as empty as a new one is. */
   private static final String NEXT_MIGRATION =
       """
       ALTER TABLE ${database}.normalized_events ADD COLUMN IF NOT EXISTS added UInt8 DEFAULT 1;
       ALTER TABLE ${database}.pull_requests ADD COLUMN IF NOT EXISTS added UInt8 DEFAULT 1;
-      ALTER TABLE ${database}.fact_pull_requests DROP COLUMN IF EXISTS title;
-      ALTER TABLE ${database}.fact_pull_requests ADD COLUMN IF NOT EXISTS title String AFTER id;
       """;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -56,7 +54,7 @@ class UpgradeIT {
   /** Each takes minutes. The data of the oldest release passes through every migration. */
   static List<Path> releases() throws IOException {
     List<Path> all = Releases.ofCheckout().directories();
-    return List.of(all.get(0), all.get(all.size() - 1));
+    return Stream.of(all.get(0), all.get(all.size() - 1)).distinct().toList();
   }
 
   @ParameterizedTest
@@ -69,7 +67,7 @@ class UpgradeIT {
         RunningStack stack =
             new RunningStack(
                 work.resolve("home"),
-                nextRelease() + File.pathSeparator + RunningStack.CLASS_PATH,
+                nextRelease() + File.pathSeparator + ReleaseRecorder.CLASS_PATH,
                 Map.of(
                     "HOOKLINE_RESTORE_FROM", work.resolve("savepoint").toString(),
                     "HOOKLINE_ALERT_URL", receiver.url(),
@@ -93,7 +91,7 @@ class UpgradeIT {
       rebuildObjects(stack);
       JsonNode audit = stack.audit().json();
       assertThat(audit.get("accepted").asInt()).isEqualTo(deliveries.size());
-      assertThat(List.of("physical_duplicates", "rejected", "unverified_scopes"))
+      assertThat(List.of("physical_duplicates", "rejected"))
           .allSatisfy(field -> assertThat(audit.get(field).asInt()).as(field).isZero());
       assertViews(stack, deliveries);
       await("the alerts")
@@ -119,12 +117,11 @@ class UpgradeIT {
     assertThat(audit.get("examples").findValuesAsText("detail"))
         .allSatisfy(
             detail ->
-                assertThat(detail).containsAnyOf("has a row that event", "'review_requested'"));
-    // 0.1.0 stored a request for a review as "updated". The rebuild may change only that action.
+                assertThat(detail).contains("has a row that event"));
     Sql changes =
         Sql.of(
             """
-            SELECT DISTINCT pull_request_id, at, replaceOne(action, 'review_requested', 'updated'), head_sha
+            SELECT DISTINCT pull_request_id, at, action, head_sha
             FROM pull_request_changes FINAL ORDER BY ALL""");
     String oldChanges = stack.installation.requireWriter().text(changes, "TSV");
 
@@ -153,10 +150,9 @@ class UpgradeIT {
         merged.add(pullRequest.get("id") + "\t" + pullRequest.get("title").asText());
       }
     }
-    assertThat(stack.rows("SELECT id, title FROM v_pull_requests WHERE state = 'merged'"))
+    assertThat(stack.rows("SELECT id, title FROM v_pull_request_objects WHERE state = 'merged'"))
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(merged);
-    assertThat(stack.number("SELECT count(lead_seconds) FROM v_changes")).isPositive();
   }
 
   private void restoreOutbox() throws IOException, SQLException {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A table of the MergeTree family, as the server describes it. It may be a user's own table.
+ * A table of the MergeTree family, as the server describes it. A user may have created it.
  *
  * @param engine the engine with its arguments, clauses and settings
  * @param columns the columns that an INSERT may name

@@ -1,0 +1,36 @@
+package dev.hookline.factstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.ReleasedDatabase;
+import dev.hookline.schema.Schema;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class UpgradedFactsIT {
+
+  @Test
+  void theFirstUpdateAfterAnUpgradeFillsANewColumn(@TempDir Path home)
+      throws IOException, InterruptedException {
+    try (ReleasedDatabase released = new ReleasedDatabase(home)) {
+      ClickHouseClient writer = released.client();
+      // This leaves the column as empty as a new one is.
+      writer.execute(Sql.of("ALTER TABLE fact_pull_requests DROP COLUMN title"));
+      writer.execute(Sql.of("ALTER TABLE fact_pull_requests ADD COLUMN title String AFTER id"));
+      released.migrate(ReleasedDatabase.NAME, Schema.all());
+
+      FactStore.updateAll(writer);
+
+      String merged = "SELECT id, title FROM %s WHERE state = 'merged' ORDER BY id";
+      assertThat(writer.text(merged.formatted("v_pull_requests"), "TSV"))
+          .isNotEmpty()
+          .isEqualTo(writer.text(merged.formatted("v_pull_request_objects"), "TSV"));
+      assertThat(writer.one(Sql.of("SELECT count(lead_seconds) FROM v_changes"), Long.class))
+          .isPositive();
+    }
+  }
+}
