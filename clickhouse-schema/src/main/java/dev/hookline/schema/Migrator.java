@@ -9,7 +9,7 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
-import dev.hookline.schema.internal.Privileges;
+import dev.hookline.schema.internal.PrivilegeCheck;
 import dev.hookline.schema.internal.ViewMigrator;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ public final class Migrator {
             .filter(Migration::createsRequiredUsers)
             .anyMatch(file -> !recorded.contains(file.version()) && !file.isSkippedAfter(recorded));
     if (createsUsers && hasUsers()) {
-      List<String> grants = Privileges.missing(client, settings);
+      List<String> grants = PrivilegeCheck.missing(client, settings);
       if (!grants.isEmpty()) {
         throw new MigrationException(
             "the migration's user lacks privileges; ask ClickHouse's administrator to run:\n"

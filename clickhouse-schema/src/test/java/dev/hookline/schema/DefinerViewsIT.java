@@ -79,7 +79,7 @@ class DefinerViewsIT {
           folder.resolve(table + ".yaml"), "source: shop\ncolumns: {n: {path: n, type: Int64}}");
     }
     Files.writeString(folder.resolve("derived.sql"), "-- every: 1d\nSELECT org FROM v_events");
-    OwnTables tables = new OwnTables(migration, line -> {});
+    DerivedTableService tables = new DerivedTableService(migration, line -> {});
     assertThat(tables.apply(folder, "")).isTrue();
     // The view of a typed table in 0.4.0. Its upgrade must not depend on the file.
     migration.execute(

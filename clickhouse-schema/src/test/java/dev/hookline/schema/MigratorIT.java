@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.schema.internal.MigrationClient;
-import dev.hookline.schema.internal.Privileges;
+import dev.hookline.schema.internal.PrivilegeCheck;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
@@ -84,7 +84,7 @@ class MigratorIT extends MigratorContract {
             STACK.clickHouse().passwordOf(Password.MIGRATION),
             "p");
 
-    assertThat(Privileges.missing(new MigrationClient(restricted), restricted))
+    assertThat(PrivilegeCheck.missing(new MigrationClient(restricted), restricted))
         .contains(
             "GRANT CREATE USER ON hookline_* TO `hookline_migration`;",
             "GRANT SELECT ON system.parts TO `hookline_migration` WITH GRANT OPTION;")

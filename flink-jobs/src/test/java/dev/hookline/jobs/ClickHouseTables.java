@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -54,8 +54,8 @@ public final class ClickHouseTables {
   }
 
   /** Returns the user's own tables. */
-  public OwnTables own() {
-    return new OwnTables(writer(), line -> {});
+  public DerivedTableService own() {
+    return new DerivedTableService(writer(), line -> {});
   }
 
   ClickHouseClient writer() {

@@ -1,7 +1,7 @@
 package dev.hookline.worker;
 
 import dev.hookline.maintenance.backup.Backup;
-import dev.hookline.maintenance.backup.Backups;
+import dev.hookline.maintenance.backup.BackupService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,11 +19,11 @@ final class BackupTask implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
 
-  private final Backups backups;
+  private final BackupService backups;
   private final Duration interval;
   private volatile Optional<Backup> newest = Optional.empty();
 
-  private BackupTask(Backups backups, Duration interval) {
+  private BackupTask(BackupService backups, Duration interval) {
     this.backups = backups;
     this.interval = interval;
   }
@@ -35,7 +35,7 @@ final class BackupTask implements PeriodicTask {
         .interval()
         .map(
             interval ->
-                new BackupTask(new Backups(config.requireWriter(), config.backup()), interval));
+                new BackupTask(new BackupService(config.requireWriter(), config.backup()), interval));
   }
 
   Duration pollInterval() {

@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import java.time.Duration;
 
 /** Repeats all erasures on new rows, because the job does not apply erasures. */
@@ -12,9 +12,9 @@ final class ErasureTask implements PeriodicTask {
    */
   static final Duration INTERVAL = Duration.ofMinutes(1);
 
-  private final Erasures erasures;
+  private final ErasureService erasures;
 
-  ErasureTask(Erasures erasures) {
+  ErasureTask(ErasureService erasures) {
     this.erasures = erasures;
   }
 

@@ -4,7 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.schema.typed.EventPosition;
 import dev.hookline.schema.typed.TypedTables;
 import java.time.Clock;
@@ -45,12 +45,12 @@ final class PayloadRetentionTask implements PeriodicTask {
       ORDER BY latest_fail_reason DESC""";
 
   private final ClickHouseClient writer;
-  private final Erasures erasures;
+  private final ErasureService erasures;
   private final Duration retention;
   private final Clock clock;
 
   PayloadRetentionTask(
-      ClickHouseClient writer, Erasures erasures, Duration retention, Clock clock) {
+      ClickHouseClient writer, ErasureService erasures, Duration retention, Clock clock) {
     this.writer = writer;
     this.erasures = erasures;
     this.retention = retention;

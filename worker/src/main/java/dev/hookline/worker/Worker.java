@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
@@ -115,8 +115,8 @@ public final class Worker implements AutoCloseable {
         PayloadRetentionTask.INTERVAL);
   }
 
-  private static Erasures erasures(WorkerConfig config) {
-    return new Erasures(config.requireWriter(), config.erasure(), config.outbox());
+  private static ErasureService erasures(WorkerConfig config) {
+    return new ErasureService(config.requireWriter(), config.erasure(), config.outbox());
   }
 
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {

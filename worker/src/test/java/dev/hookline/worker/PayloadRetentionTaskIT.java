@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.maintenance.erasure.ErasureConfig;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
@@ -43,13 +43,13 @@ class PayloadRetentionTaskIT {
              ('imported', '2024-05-01 00:00:00', '2024-04-01 00:00:00', '{}', 2, generateUUIDv7())""";
 
   private ClickHouseClient writer;
-  private Erasures erasures;
+  private ErasureService erasures;
 
   @BeforeEach
   void create(@TempDir Path directory) {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
     ErasureConfig config = new ErasureConfig(Optional.of(directory), Optional.empty());
-    erasures = new Erasures(writer, config, OutboxConfig.NONE);
+    erasures = new ErasureService(writer, config, OutboxConfig.NONE);
   }
 
   @Test

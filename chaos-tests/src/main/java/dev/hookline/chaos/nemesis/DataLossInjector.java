@@ -5,7 +5,7 @@ import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.maintenance.erasure.ErasureConfig;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.outbox.OutboxConfig;
@@ -106,7 +106,7 @@ abstract class DataLossInjector implements FaultInjector {
   }
 
   private RecoveryResult recover() throws InterruptedException {
-    try (Erasures erasures = new Erasures(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
+    try (ErasureService erasures = new ErasureService(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
       replace();
       return new Recovery(
               stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)

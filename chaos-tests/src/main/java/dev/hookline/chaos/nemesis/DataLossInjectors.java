@@ -8,7 +8,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.Settings;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupConfig;
-import dev.hookline.maintenance.backup.Backups;
+import dev.hookline.maintenance.backup.BackupService;
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,12 +21,12 @@ final class DataLossInjectors {
   /** Loses ClickHouse's data some time after a backup. The job keeps running with its state. */
   static final class ClickHouse extends DataLossInjector {
 
-    private final Backups backups;
+    private final BackupService backups;
 
     ClickHouse(ChaosStack stack, Consumer<DataLoss> losses) {
       super(stack, losses);
       Map<String, Object> settings = Map.of("to", stack.directory().data("backups").toString());
-      this.backups = new Backups(stack.sql(), Settings.of(BackupConfig.class, settings));
+      this.backups = new BackupService(stack.sql(), Settings.of(BackupConfig.class, settings));
     }
 
     @Override
@@ -56,7 +56,7 @@ final class DataLossInjectors {
 
     @Override
     void restore() {
-      backups.restore(backups.find(Backups.LATEST), this::onStep);
+      backups.restore(backups.find(BackupService.LATEST), this::onStep);
       // A backup does not copy all tables at the same instant, so a user's views need this too.
       Ledger.refill(stack.sql());
       new BreakableView(stack.sql()).refill();

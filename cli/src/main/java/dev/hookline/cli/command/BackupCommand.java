@@ -8,7 +8,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.backup.Backup;
-import dev.hookline.maintenance.backup.Backups;
+import dev.hookline.maintenance.backup.BackupService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -38,7 +38,7 @@ public final class BackupCommand extends JsonCommand {
       throw HooklineException.error("backup takes 'list' or nothing; got '" + action + "'");
     }
     Terminal terminal = terminal();
-    Backups backups = loadInstallation().backups();
+    BackupService backups = loadInstallation().backups();
     if (action == null) {
       create(backups, terminal);
     } else {
@@ -47,7 +47,7 @@ public final class BackupCommand extends JsonCommand {
     return ExitCode.OK;
   }
 
-  private void create(Backups backups, Terminal terminal) {
+  private void create(BackupService backups, Terminal terminal) {
     Backup backup;
     try (Progress progress = terminal.progress("backup")) {
       progress.setStep("writing to " + backups.location());
@@ -60,7 +60,7 @@ public final class BackupCommand extends JsonCommand {
     terminal.result(toJson(backup).put("location", backups.location()));
   }
 
-  private static void list(Backups backups, Terminal terminal) {
+  private static void list(BackupService backups, Terminal terminal) {
     List<Backup> all = backups.list();
     terminal.print((all.isEmpty() ? "no backups in " : "backups in ") + backups.location());
     all.forEach(backup -> terminal.print(backup.name() + "  " + kind(backup)));

@@ -8,11 +8,11 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactProgress;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
-import dev.hookline.maintenance.erasure.Remainders;
+import dev.hookline.maintenance.erasure.RemainingNameCollector;
 import dev.hookline.maintenance.erasure.Term;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.typed.TypedColumn;
 import dev.hookline.schema.typed.TypedTable;
 import dev.hookline.schema.typed.TypedTables;
@@ -68,9 +68,9 @@ public final class EraseCommand extends JsonCommand {
   public Integer call() throws InterruptedException {
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
-    try (Erasures erasures = installation.erasures()) {
+    try (ErasureService erasures = installation.erasures()) {
       PersonSearch.Result person;
-      Erasures.Preview preview;
+      ErasureService.Preview preview;
       try (Progress progress = terminal.progress("search")) {
         PersonSearch.Request request = new PersonSearch.Request(given, words, everywhere, !only);
         PersonSearch.Result found =
@@ -93,7 +93,7 @@ public final class EraseCommand extends JsonCommand {
         rows = erasures.sweep(progress::setStep);
         erasures.warnings().forEach(terminal::log);
         progress.setStep("refreshing the own tables");
-        new OwnTables(installation.requireWriter(), terminal::log).refresh();
+        new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       terminal.print(
@@ -106,7 +106,7 @@ public final class EraseCommand extends JsonCommand {
   }
 
   private static void printPreview(
-      Terminal terminal, PersonSearch.Result person, Erasures.Preview preview) {
+      Terminal terminal, PersonSearch.Result person, ErasureService.Preview preview) {
     terminal.print("These strings get a placeholder, in all organisations and providers:");
     person.terms().forEach(term -> terminal.print(describe(term)));
     if (!person.accounts().isEmpty()) {
@@ -122,7 +122,7 @@ public final class EraseCommand extends JsonCommand {
           "Payloads that match only a discovered string, and may be a namesake's: %d. To keep them, add --only."
               .formatted(preview.discoveredPayloads()));
     }
-    Remainders remainders = preview.remainders();
+    RemainingNameCollector remainders = preview.remainders();
     if (!remainders.examples().isEmpty()) {
       terminal.print("These strings will still contain the name, or a part of it:");
       remainders.examples().forEach(example -> terminal.print("  " + example));
@@ -145,7 +145,7 @@ public final class EraseCommand extends JsonCommand {
       terminal.print("  stay, with placeholders for the strings above: " + kept);
       terminal.print("  become NULL, unless you first give them 'keep: true': " + cleared);
     }
-    for (String table : new OwnTables(writer, terminal::log).readingPayloads()) {
+    for (String table : new DerivedTableService(writer, terminal::log).readingPayloads()) {
       terminal.print(
           table
               + " reads payloads, so its numbers can shrink. To keep them, make a typed table first (docs/read/typed-tables.md).");
@@ -153,7 +153,7 @@ public final class EraseCommand extends JsonCommand {
   }
 
   private static ObjectNode toJson(
-      PersonSearch.Result person, Erasures.Preview preview, Map<String, Long> rows) {
+      PersonSearch.Result person, ErasureService.Preview preview, Map<String, Long> rows) {
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     person.terms().stream().map(Term::text).forEach(result.putArray("strings")::add);
     person.accounts().forEach(result.putArray("accounts")::add);

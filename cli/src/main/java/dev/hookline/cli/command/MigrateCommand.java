@@ -56,7 +56,7 @@ public final class MigrateCommand extends JsonCommand {
       problems.addAll(TopicSetup.check(installation.kafka(), installation.sync()));
       if (problems.isEmpty()) {
         done.addAll(Migrations.apply(installation).changes());
-        installation.applyOwnTables(done::add);
+        installation.applyDerivedTables(done::add);
       }
     }
     if (!problems.isEmpty()) {

@@ -9,7 +9,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.factstore.FactProgress;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import java.time.Duration;
@@ -45,7 +45,7 @@ public final class RebuildCommand extends JsonCommand {
     Installation installation = loadInstallation();
     RebuildResult result;
     try (Progress progress = terminal.progress("rebuild");
-        Erasures erasures = installation.erasures()) {
+        ErasureService erasures = installation.erasures()) {
       JobBarrier job =
           JobBarrier.of(
               installation.connections(),

@@ -15,13 +15,13 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.RestoreResult;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.MissingSpan;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,12 +84,12 @@ public final class RecoverCommand extends JsonCommand {
     confirm(terminal, backup);
     // The recovery fills the typed tables that exist. A restore would create one on one replica
     // only.
-    installation.applyOwnTables(line -> {});
+    installation.applyDerivedTables(line -> {});
     AuditPrinter audit = new AuditPrinter(terminal::print);
     RecoveryResult result;
     boolean hasAllTables;
     try (Progress progress = terminal.progress("recover");
-        Erasures erasures = installation.erasures()) {
+        ErasureService erasures = installation.erasures()) {
       Runnable restore =
           () ->
               backup
@@ -106,8 +106,8 @@ public final class RecoverCommand extends JsonCommand {
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore, terminal::print, audit::printEvents);
-      new OwnTables(installation.requireWriter(), terminal::log).refresh();
-      hasAllTables = installation.applyOwnTables(terminal::log);
+      new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
+      hasAllTables = installation.applyDerivedTables(terminal::log);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),

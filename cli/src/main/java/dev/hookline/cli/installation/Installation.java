@@ -17,12 +17,12 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.StackCredentials;
 import dev.hookline.maintenance.backup.BackupConfig;
-import dev.hookline.maintenance.backup.Backups;
+import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.maintenance.erasure.ErasureConfig;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
 import java.net.URI;
@@ -169,8 +169,8 @@ public record Installation(
   }
 
   /** Returns the erasures for the caller to close, or fails if the writer's password is not set. */
-  public Erasures erasures() {
-    return new Erasures(requireWriter(), erasure, outbox);
+  public ErasureService erasures() {
+    return new ErasureService(requireWriter(), erasure, outbox);
   }
 
   /** Returns the writer's client, or fails if its password is not set. */
@@ -179,8 +179,8 @@ public record Installation(
   }
 
   /** Returns the backups, or fails if their location or the writer's password is not set. */
-  public Backups backups() {
-    return new Backups(requireWriter(), backup);
+  public BackupService backups() {
+    return new BackupService(requireWriter(), backup);
   }
 
   private Secret requireWriterPassword() {
@@ -212,9 +212,9 @@ public record Installation(
    *
    * @return false if it has reported an error
    */
-  public boolean applyOwnTables(Consumer<String> report) {
+  public boolean applyDerivedTables(Consumer<String> report) {
     return migrationClient()
-        .map(client -> new OwnTables(client, report).apply(tables, clickhouse.cluster.orElse("")))
+        .map(client -> new DerivedTableService(client, report).apply(tables, clickhouse.cluster.orElse("")))
         .orElse(true);
   }
 

@@ -8,7 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.typed.Shop;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code erase}, and {@code catalog apply} after it. ErasuresIT tests the sweep. */
+/** {@code erase}, and {@code catalog apply} after it. ErasureServiceIT tests the sweep. */
 class EraseCommandIT {
 
   @RegisterExtension
@@ -54,7 +54,7 @@ class EraseCommandIT {
     Files.writeString(tables.resolve("orders.yaml"), Shop.FILE);
     Shop shop = new Shop(writer, tables);
     shop.store("e1", "{\"cents\": 7, \"email\": \"al@example.com\"}");
-    new OwnTables(writer, line -> {}).apply(tables, "");
+    new DerivedTableService(writer, line -> {}).apply(tables, "");
     String pushers = "SELECT * FROM " + writer.database() + "_own.pushers";
     assertThat(writer.text(pushers, "TSV")).isEqualTo("ada\tal@example.com\n");
 

@@ -10,7 +10,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
@@ -130,7 +130,7 @@ public abstract class ImportingInstallation extends AuditedLog {
   }
 
   RecoveryResult recover(Runnable restore, Consumer<String> output) throws InterruptedException {
-    try (Erasures erasures = installation.erasures()) {
+    try (ErasureService erasures = installation.erasures()) {
       return new Recovery(
               installation.connections(),
               installation.requireWriter(),

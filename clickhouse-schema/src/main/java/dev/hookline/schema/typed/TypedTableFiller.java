@@ -2,8 +2,8 @@ package dev.hookline.schema.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.typed.TypedRows.Batch;
-import dev.hookline.schema.typed.TypedRows.Page;
+import dev.hookline.schema.typed.TypedRowWriter.Batch;
+import dev.hookline.schema.typed.TypedRowWriter.Page;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -38,7 +38,7 @@ public final class TypedTableFiller {
   }
 
   private final long createdNanos = System.nanoTime();
-  private final TypedRows rows;
+  private final TypedRowWriter rows;
 
   /** By organisation, in the order of their next turns. */
   private final Map<String, Backlog> backlogs = new LinkedHashMap<>();
@@ -53,7 +53,7 @@ public final class TypedTableFiller {
 
   /** Plans the comparison of the events up to a position. */
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, EventPosition position) {
-    this.rows = new TypedRows(writer, table);
+    this.rows = new TypedRowWriter(writer, table);
     this.position = position;
     rows.pages(position.lastBlocks().keySet())
         .forEach(page -> backlog(page.org()).uncompared.add(page));

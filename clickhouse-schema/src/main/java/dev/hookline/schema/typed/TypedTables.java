@@ -46,8 +46,8 @@ public final class TypedTables {
     List<String> failures = new ArrayList<>();
     for (TypedTable table : list(writer)) {
       try {
-        TypedRows rows = new TypedRows(writer, table);
-        for (TypedRows.Page page : rows.pages(partitions)) {
+        TypedRowWriter rows = new TypedRowWriter(writer, table);
+        for (TypedRowWriter.Page page : rows.pages(partitions)) {
           rows.missingBatches(page, events).forEach(rows::insert);
         }
       } catch (ClickHouseException e) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ public record Shop(ClickHouseClient writer, Path folder) {
 
   String apply() {
     StringJoiner lines = new StringJoiner("\n");
-    new OwnTables(writer, lines::add).apply(folder, "");
+    new DerivedTableService(writer, lines::add).apply(folder, "");
     return lines.toString();
   }
 

@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.typed.EventPosition;
 import dev.hookline.schema.typed.TypedTableFiller;
 import dev.hookline.schema.typed.TypedTables;
@@ -75,7 +75,7 @@ class TypedTablesExperiment {
           new ClickHouseClient(url, server.user(), server.password(), "hookline")
               .withTimeout(TIMEOUT);
       Files.writeString(tables.resolve("payments.yaml"), TABLE);
-      new OwnTables(client, System.out::println).apply(tables, "");
+      new DerivedTableService(client, System.out::println).apply(tables, "");
       client.execute(Sql.of("SYSTEM STOP MERGES"));
       compareHistories(/* withTimes= */ false);
       compareHistories(/* withTimes= */ true);

@@ -9,7 +9,7 @@ import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
-import dev.hookline.schema.objects.StoredEvents;
+import dev.hookline.schema.objects.StoredEventReader;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -129,7 +129,7 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   private List<ObjectFindings> compare(UnaryOperator<String> filter) {
-    new StoredEvents(clickHouse).read(filter, parameters(), this::add);
+    new StoredEventReader(clickHouse).read(filter, parameters(), this::add);
     progress.accept("comparing objects");
     byObject.fold(ObjectRows::new, ObjectRows::add, this::compareObject);
     compared.values().forEach(TableComparison::lookUp);

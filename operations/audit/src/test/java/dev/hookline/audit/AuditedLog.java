@@ -21,7 +21,7 @@ import dev.hookline.contract.WireRecord;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.objects.StoredEvents;
+import dev.hookline.schema.objects.StoredEventReader;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -188,7 +188,7 @@ public abstract class AuditedLog {
             + " event_id) VALUES ('webhook-events', 1, 0, 'unreadable_payload', 'acme', 'github',"
             + " 'odd'), ('webhook-events', 1, 1, 'missing_header', '', '', '')");
     EventLoader objects = new EventLoader();
-    new StoredEvents(connections(STACK.clickHouse().httpUrl()).clickHouse())
+    new StoredEventReader(connections(STACK.clickHouse().httpUrl()).clickHouse())
         .read(event -> event.objects().ifPresent(objects::addObjects));
     objects.flush(sql -> writer().text(sql, "TSV"));
     commit(5, 2);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.OwnTables;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -32,8 +32,8 @@ class TableSummaryReaderIT {
   static void createTables(@TempDir Path folder) throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
     summaries = new TableSummaryReader(database.analyst());
-    OwnTables tables =
-        new OwnTables(database.writer(), line -> assertThat(line).doesNotStartWith("error"));
+    DerivedTableService tables =
+        new DerivedTableService(database.writer(), line -> assertThat(line).doesNotStartWith("error"));
     run(
         """
         INSERT INTO normalized_events (org, source, event_type, event_id, payload, received_at)

@@ -10,7 +10,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.CatalogDefaults;
 import dev.hookline.factstore.StoredCatalog;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.metrics.cli.catalog.CatalogCheck;
 import dev.hookline.metrics.cli.catalog.CatalogTable;
 import dev.hookline.metrics.cli.catalog.SetupText;
@@ -101,7 +101,7 @@ public final class CatalogCommand {
       // Without the writer's password, only a dry run is possible.
       return document;
     }
-    try (Erasures erasures = installation.erasures()) {
+    try (ErasureService erasures = installation.erasures()) {
       String json = document.json().toString();
       String scrubbed = erasures.scrub(json);
       return scrubbed.equals(json)

@@ -21,7 +21,7 @@ import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
 import dev.hookline.importer.jira.JiraApi;
 import dev.hookline.importer.jira.JiraImport;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
@@ -136,7 +136,7 @@ public final class ImportCommand extends JsonCommand {
       terminal.log("without clickhouse.writerPassword, erasures are left to the worker");
       return;
     }
-    try (Erasures erasures = installation.erasures()) {
+    try (ErasureService erasures = installation.erasures()) {
       if (!erasures.isEmpty()) {
         StoredEventsWait.run(installation, terminal);
         try (Progress progress = terminal.progress("erase")) {

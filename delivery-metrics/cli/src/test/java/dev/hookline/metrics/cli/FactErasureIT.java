@@ -9,7 +9,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.maintenance.erasure.Company;
 import dev.hookline.maintenance.erasure.ErasureConfig;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
@@ -71,7 +71,7 @@ class FactErasureIT {
         .contains("bliskov");
     assertThat(find("search")).as("the name of a team").singleElement().matches(Term::isWord);
 
-    try (Erasures erasures = erasures()) {
+    try (ErasureService erasures = erasures()) {
       assertThat(erasures.preview(terms, step -> {}).rows().keySet())
           .containsExactlyInAnyOrderElementsOf(Company.tablesWithHerStrings(writer))
           .contains("catalogs", "fact_changes", "fact_reviews", "fact_teams");
@@ -102,7 +102,7 @@ class FactErasureIT {
     events.flush(sql -> writer.text(sql, "TSV"));
     applyCatalog("{\"teams\": {\"core\": [\"github:zquill\"]}}", 1);
 
-    try (Erasures erasures = erasures()) {
+    try (ErasureService erasures = erasures()) {
       erasures.add(find("zmarsh"));
       erasures.sweep(step -> {});
     }
@@ -118,9 +118,9 @@ class FactErasureIT {
     assertThat(Company.tablesWithHerStrings(writer)).as("with new facts").isEmpty();
   }
 
-  private Erasures erasures() {
+  private ErasureService erasures() {
     ErasureConfig config = new ErasureConfig(Optional.of(directory), Optional.empty());
-    return new Erasures(writer, config, OutboxConfig.NONE);
+    return new ErasureService(writer, config, OutboxConfig.NONE);
   }
 
   private List<Term> find(String login) {

@@ -45,7 +45,7 @@ final class OutboxSweep {
   }
 
   /** Returns the number of messages that {@link #run} would change, and collects the remainders. */
-  long preview(Scrubber scrubber, Remainders remainders) {
+  long preview(Scrubber scrubber, RemainingNameCollector remainders) {
     long dirtyMessages = 0;
     for (List<StoredMessage> page = page(0, MAX_PAGE_ROWS); !page.isEmpty(); page = next(page)) {
       for (StoredMessage message : page) {

@@ -55,7 +55,7 @@ final class PartitionSweep {
    *
    * @param removedPayloads gets each payload that would be removed
    */
-  long preview(Remainders remainders, Consumer<String> removedPayloads) {
+  long preview(RemainingNameCollector remainders, Consumer<String> removedPayloads) {
     ValueVisitor collector =
         (column, stored, scrubbed, isChanged) -> {
           if (isChanged && rows.isPayload(column)) {
@@ -72,7 +72,7 @@ final class PartitionSweep {
     return dirtyRows;
   }
 
-  private void searchUnchangedColumns(Page page, Remainders remainders) {
+  private void searchUnchangedColumns(Page page, RemainingNameCollector remainders) {
     String values =
         SweptRows.unchangedColumns(rows.table()).stream()
             .map(column -> "ifNull(toString(%s), '')".formatted(column.quoted()))
@@ -112,7 +112,7 @@ final class PartitionSweep {
                 .formatted(rows.table().name(), MAX_ROUNDS));
       }
       List<Page> dirtyPages = new ArrayList<>();
-      Replacements replacements = new Replacements(writer, rows, beforeRemoval);
+      PartitionMutation replacements = new PartitionMutation(writer, rows, beforeRemoval);
       ValueVisitor collector =
           (column, stored, scrubbed, isChanged) -> {
             if (isChanged) {

@@ -33,13 +33,13 @@ record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
       Pattern.compile("(Summing|Aggregating|Coalescing)MergeTree");
 
   RowRewrite {
-    writer = writer.withTimeout(Replacements.MUTATION_TIMEOUT);
+    writer = writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT);
   }
 
   /** Completes the rewrites that were committed by a sweep that is dead, or still active. */
   static void completeCommitted(ClickHouseClient writer, List<MergeTreeTable> tables) {
     List<String> journals =
-        StagingTables.list(writer, StagingTables.anyPrefix(Replacements.COMMAND) + ".*_journal");
+        StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + ".*_journal");
     for (MergeTreeTable table : tables) {
       RowRewrite rewrite = new RowRewrite(writer, table);
       journals.stream()
@@ -55,7 +55,7 @@ record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
    * @param newValues an SQL expression for each changed column, by the column's name
    */
   void run(SweptRows rows, String condition, Map<String, String> newValues) {
-    String prefix = StagingTables.ofNewRun(writer, Replacements.COMMAND).name(tableId());
+    String prefix = StagingTables.ofNewRun(writer, PartitionMutation.COMMAND).name(tableId());
     String columns = MergeTreeTable.quote(table.columns());
     String oldRows =
         "SELECT %s, toString(_partition_id) AS erase_partition FROM %s WHERE %s AND (%s)"
@@ -65,7 +65,7 @@ record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
         rows.bind(
             "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple() EMPTY AS %s"
                 .formatted(prefix, oldRows)));
-    StagingTables.list(writer, StagingTables.anyPrefix(Replacements.COMMAND) + tableId()).stream()
+    StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + tableId()).stream()
         .map(RowRewrite::prefixOf)
         .filter(otherPrefix -> !otherPrefix.equals(prefix))
         .distinct()

@@ -7,7 +7,7 @@ import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.model.ObjectType;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
-import dev.hookline.schema.objects.StoredEvents;
+import dev.hookline.schema.objects.StoredEventReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -73,14 +73,14 @@ public final class Rebuild {
     Optional<String> timeoutReason;
     try {
       String total = writer.text("SELECT count() FROM normalized_events", "TSV").strip();
-      new StoredEvents(writer).read(event -> stage(event, staging, total));
+      new StoredEventReader(writer).read(event -> stage(event, staging, total));
       staging.flush();
       tables.forEach(table -> correct(table, staging));
 
       progress.accept("waiting for the job");
       timeoutReason = job.await();
       progress.accept("reading the events that arrived meanwhile");
-      new StoredEvents(writer)
+      new StoredEventReader(writer)
           .read(staging::isNew, Map.of(), event -> stage(event, staging, total));
       staging.flush();
       progress.accept("inserting their objects");

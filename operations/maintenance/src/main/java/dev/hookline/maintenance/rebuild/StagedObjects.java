@@ -7,11 +7,11 @@ import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.schema.objects.BufferedInserts;
+import dev.hookline.schema.objects.InsertBuffer;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.RowBinary;
 import dev.hookline.schema.objects.StoredEvent;
-import dev.hookline.schema.objects.StoredEvents;
+import dev.hookline.schema.objects.StoredEventReader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class StagedObjects {
   private final Map<ObjectType, ObjectTable> tables;
   private final StagingTables staging;
   private final String events;
-  private final BufferedInserts inserts;
+  private final InsertBuffer inserts;
   private final Set<String> tablesWithRows = new HashSet<>();
 
   StagedObjects(ClickHouseClient writer, Map<ObjectType, ObjectTable> tables) {
@@ -42,7 +42,7 @@ final class StagedObjects {
     this.tables = tables;
     this.staging = StagingTables.ofNewRun(writer, COMMAND);
     this.events = staged("events");
-    this.inserts = new BufferedInserts(writer);
+    this.inserts = new InsertBuffer(writer);
   }
 
   /** Creates the tables, and drops the tables of all other rebuilds, whether killed or active. */
@@ -58,7 +58,7 @@ final class StagedObjects {
         """
         CREATE TABLE %s ENGINE = MergeTree ORDER BY (toYYYYMM(payload_time), %s) %s
         EMPTY AS SELECT %s, true AS was_read FROM normalized_events"""
-            .formatted(events, StoredEvents.KEY, SETTINGS, StoredEvents.KEY));
+            .formatted(events, StoredEventReader.KEY, SETTINGS, StoredEventReader.KEY));
     for (ObjectTable table : tables.values()) {
       run(
           "CREATE TABLE %s ENGINE = ReplacingMergeTree(version) ORDER BY (%s) %s EMPTY AS SELECT %s FROM %s"
@@ -92,7 +92,7 @@ final class StagedObjects {
     inserts.flush();
   }
 
-  /** Returns a filter for {@link StoredEvents}: the events that were not scanned yet. */
+  /** Returns a filter for {@link StoredEventReader}: the events that were not scanned yet. */
   String isNew(String page) {
     return IDENTITY + " NOT IN (SELECT %s FROM %s WHERE %s)".formatted(IDENTITY, events, page);
   }

@@ -15,7 +15,7 @@ import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.status.RecoveryState;
-import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.schema.typed.EventPosition;
@@ -55,7 +55,7 @@ import java.util.function.Consumer;
 public record Recovery(
     Connections connections,
     ClickHouseClient writer,
-    Erasures erasures,
+    ErasureService erasures,
     JobControl job,
     Duration timeout,
     Consumer<String> progress) {
@@ -92,12 +92,12 @@ public record Recovery(
     progress.accept("looking for a truncation of Kafka's log");
     List<Truncation> truncations;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
-      truncations = new Truncations(writer, log, now()).repair();
+      truncations = new TruncationRepair(writer, log, now()).repair();
       // Resets the committed offsets, which would wrongly say that the job has caught up.
       log.rewindJob();
     }
 
-    EventTables tables = new EventTables(writer);
+    EventTableRepair tables = new EventTableRepair(writer);
     progress.accept("removing duplicate rows");
     long duplicates = tables.removeDuplicates();
     progress.accept("removing objects without an event");

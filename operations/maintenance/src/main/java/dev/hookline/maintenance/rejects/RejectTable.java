@@ -107,7 +107,7 @@ public record RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings
 
   private static Optional<String> bodyInKafka(RejectRow reject, KafkaConfig kafka) {
     try (WebhookLog log = new WebhookLog(kafka)) {
-      return RejectedRecords.find(log, reject)
+      return RejectedRecordFinder.find(log, reject)
           .map(WireRecord::value)
           .map(body -> new String(body, UTF_8));
     }

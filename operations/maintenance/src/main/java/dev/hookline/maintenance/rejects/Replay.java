@@ -178,7 +178,7 @@ public final class Replay implements AutoCloseable {
       throw new ReplayPlan.NotReplayableException(
           "only the job can tell whether it fits its columns now; replay it while the job runs");
     }
-    Optional<WireRecord> original = RejectedRecords.find(log, reject);
+    Optional<WireRecord> original = RejectedRecordFinder.find(log, reject);
     WebhookRecord record =
         original.isPresent()
             ? ReplayPlan.ofRecord(original.get(), Instant.now())

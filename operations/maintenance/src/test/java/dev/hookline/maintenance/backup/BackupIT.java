@@ -40,7 +40,7 @@ class BackupIT {
   private static ClickHouseClient writer;
 
   private Path folder;
-  private Backups backups;
+  private BackupService backups;
 
   @BeforeAll
   static void start() {
@@ -99,7 +99,7 @@ class BackupIT {
     assertThatThrownBy(() -> backups.createIfDue(Duration.ZERO))
         .as("an empty database must not become the latest backup")
         .hasMessageContaining("recover --backup latest");
-    backups.restore(backups.find(Backups.LATEST), step -> {});
+    backups.restore(backups.find(BackupService.LATEST), step -> {});
     assertThat(
             run(
                 "SELECT count(), uniqExact(event_id) FROM normalized_events WHERE toUInt32(event_id) < 3010"))
@@ -255,7 +255,7 @@ class BackupIT {
     }
 
     run("ALTER TABLE normalized_events DETACH PART '" + part.getFileName() + "'");
-    Backup beforeDetach = backups.find(Backups.LATEST);
+    Backup beforeDetach = backups.find(BackupService.LATEST);
     Backup withoutPart = backups.createIfDue(Duration.ZERO).orElseThrow();
     assertThat(backups.warning(withoutPart)).isEmpty();
     assertThat(keeping(1).removeOldChains(withoutPart)).containsExactly(older.name());
@@ -375,8 +375,8 @@ class BackupIT {
     shop.drop();
   }
 
-  private static Backups backups(Map<String, String> settings) {
-    return new Backups(writer, Settings.of(BackupConfig.class, settings));
+  private static BackupService backups(Map<String, String> settings) {
+    return new BackupService(writer, Settings.of(BackupConfig.class, settings));
   }
 
   private Backup scheduled(boolean full) {
@@ -395,7 +395,7 @@ class BackupIT {
     return new Backup(old, old);
   }
 
-  private Backups keeping(int chains) {
+  private BackupService keeping(int chains) {
     return backups(Map.of("to", folder.toString(), "keep", Integer.toString(chains)));
   }
 

@@ -40,8 +40,8 @@ class RenamedAccountIT {
     }
     events.flush(sql -> writer.text(sql, "TSV"));
 
-    try (Erasures erasures =
-        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
+    try (ErasureService erasures =
+        new ErasureService(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       PersonSearch.Request request =
           new PersonSearch.Request(List.of("zmarsh"), List.of(), List.of(), true);
       erasures.add(PersonSearch.find(writer, request, step -> {}).terms());

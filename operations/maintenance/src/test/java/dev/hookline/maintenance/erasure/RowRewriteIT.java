@@ -32,7 +32,7 @@ class RowRewriteIT {
 
   @TempDir private Path directory;
   private ClickHouseClient writer;
-  private Erasures erasures;
+  private ErasureService erasures;
 
   @BeforeEach
   void eraseAnn() {
@@ -44,7 +44,7 @@ class RowRewriteIT {
   @AfterEach
   void drop() {
     erasures.close();
-    StagingTables.dropAllRuns(writer, Replacements.COMMAND);
+    StagingTables.dropAllRuns(writer, PartitionMutation.COMMAND);
     run("DROP TABLE IF EXISTS own_copy SYNC");
     run("DROP TABLE own SYNC");
   }
@@ -164,7 +164,7 @@ class RowRewriteIT {
   private boolean sweep(Predicate<String> mayPass) throws IOException {
     String password = STACK.clickHouse().writerPassword();
     try (InterceptingProxy proxy = new InterceptingProxy(writer.url(), mayPass);
-        Erasures proxied =
+        ErasureService proxied =
             open(
                 new ClickHouseClient(
                     proxy.address(), EmbeddedClickHouse.WRITER, password, writer.database()))) {
@@ -175,8 +175,8 @@ class RowRewriteIT {
     }
   }
 
-  private Erasures open(ClickHouseClient client) {
-    return new Erasures(client, ErasureConfigs.in(directory), OutboxConfig.NONE);
+  private ErasureService open(ClickHouseClient client) {
+    return new ErasureService(client, ErasureConfigs.in(directory), OutboxConfig.NONE);
   }
 
   private List<String> run(String sql) {

@@ -46,7 +46,7 @@ class RecoveredTablesIT {
             + " ('acme', 'github', 'lost', '2026-03-02 10:00:00', 1, 1)");
     assertThat(lines("SELECT sum(events) > 2 FROM v_events_by_hour")).containsExactly("1");
 
-    EventTables tables = new EventTables(writer);
+    EventTableRepair tables = new EventTableRepair(writer);
     for (int run = 0; run < 2; run++) {
       tables.removeDuplicates();
       tables.recount();
@@ -69,7 +69,7 @@ class RecoveredTablesIT {
     lines(
         "INSERT INTO accounts (org, source, event_id, account_id) SELECT 'acme', 'github', concat('old/0/', number), number FROM numbers(4000)");
 
-    new EventTables(writer).removeOrphanedObjects();
+    new EventTableRepair(writer).removeOrphanedObjects();
 
     assertThat(lines("SELECT name FROM tags")).containsExactly("v1");
     assertThat(lines("SELECT account_id FROM accounts")).containsExactly("0");

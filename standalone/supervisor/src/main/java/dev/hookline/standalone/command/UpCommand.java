@@ -162,7 +162,7 @@ public final class UpCommand implements Callable<Integer> {
     Installation installation = loadInstallation();
     if (!child) {
       // The stack already accepts events, so a slow query delays none of them.
-      installation.applyOwnTables(terminal::log);
+      installation.applyDerivedTables(terminal::log);
     }
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();

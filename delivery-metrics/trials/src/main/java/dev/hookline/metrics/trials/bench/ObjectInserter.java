@@ -7,7 +7,7 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.objects.BufferedInserts;
+import dev.hookline.schema.objects.InsertBuffer;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.simulator.organisation.Webhook;
 import java.util.Map;
@@ -16,14 +16,14 @@ import java.util.Map;
 final class ObjectInserter implements AutoCloseable {
 
   private final Map<ObjectType, ObjectTable> tables;
-  private final BufferedInserts inserts;
+  private final InsertBuffer inserts;
   private final String org;
   private final String tablePrefix;
   private long offset;
 
   ObjectInserter(ClickHouseClient writer, String org, String tablePrefix) {
     this.tables = ObjectTable.all(writer);
-    this.inserts = new BufferedInserts(writer);
+    this.inserts = new InsertBuffer(writer);
     this.org = org;
     this.tablePrefix = tablePrefix;
   }

@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the original records of rejects in Kafka. */
-final class RejectedRecords {
+final class RejectedRecordFinder {
 
-  private RejectedRecords() {}
+  private RejectedRecordFinder() {}
 
   /**
    * Returns the record; empty if it has expired, or if a recreated topic has another record there.

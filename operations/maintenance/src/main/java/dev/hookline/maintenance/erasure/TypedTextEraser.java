@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Like the payload, they can identify the person without the name, as a street address does.
  * Idempotent.
  */
-record TypedTexts(ClickHouseClient writer, TypedTable table) {
+record TypedTextEraser(ClickHouseClient writer, TypedTable table) {
   /** The hashes of one mutation must fit into one bound value, which is at most 128 KiB. */
   private static final int MAX_HASHES = 3_000;
 
@@ -78,7 +78,7 @@ record TypedTexts(ClickHouseClient writer, TypedTable table) {
     List<String> hashes = writer.strings(nextRows.bind("after", ""));
     while (!hashes.isEmpty()) {
       Replicas.mutate(
-          writer.withTimeout(Replacements.MUTATION_TIMEOUT),
+          writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT),
           table.storedName(),
           mutation.bind("hashes", hashes));
       hashes = writer.strings(nextRows.bind("after", hashes.get(hashes.size() - 1)));

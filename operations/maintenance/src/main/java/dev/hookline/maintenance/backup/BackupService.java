@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * ClickHouse has lost everything. Every method throws {@link HooklineException}, whose message has
  * no credentials. Thread-safe.
  */
-public final class Backups {
+public final class BackupService {
 
   /** Stands for the name of the newest backup. */
   public static final String LATEST = "latest";
@@ -50,7 +50,7 @@ public final class Backups {
    * @param writer a client of {@code hookline_writer}
    * @throws HooklineException if {@code backup.to} is not set
    */
-  public Backups(ClickHouseClient writer, BackupConfig config) {
+  public BackupService(ClickHouseClient writer, BackupConfig config) {
     this.writer = writer;
     this.location = new BackupLocation(writer, config);
     this.fullInterval = config.fullInterval();

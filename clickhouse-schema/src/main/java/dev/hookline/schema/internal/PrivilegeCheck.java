@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lets a user without all privileges run the migrations. */
-public final class Privileges {
+public final class PrivilegeCheck {
 
   /** The system tables that Hookline reads. */
   private static final List<String> SYSTEM_TABLES =
@@ -27,7 +27,7 @@ public final class Privileges {
           "tables",
           "view_refreshes");
 
-  private Privileges() {}
+  private PrivilegeCheck() {}
 
   /**
    * Returns a GRANT statement for each privilege that the first migration needs, and the user

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
  * <p>Sweeps return the number of changed rows by table. Every method throws {@link
  * HooklineException} if a server fails, or if there are erasures and their key is missing.
  */
-public final class Erasures implements AutoCloseable {
+public final class ErasureService implements AutoCloseable {
 
   /**
    * What an erasure would do.
@@ -47,7 +47,7 @@ public final class Erasures implements AutoCloseable {
    * @param remainders the strings that would still contain the name
    * @param discoveredPayloads how many payloads would be removed although they have no given string
    */
-  public record Preview(Map<String, Long> rows, Remainders remainders, long discoveredPayloads) {}
+  public record Preview(Map<String, Long> rows, RemainingNameCollector remainders, long discoveredPayloads) {}
 
   private static final String EVENTS = "normalized_events";
   private static final String OUTBOX = "outbox";
@@ -82,7 +82,7 @@ public final class Erasures implements AutoCloseable {
   private boolean needsRecount = true;
 
   /** Works on the writer's database, and on the outbox if there is one. Connects on first use. */
-  public Erasures(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
+  public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
     this.outbox = outbox.url().map(url -> new OutboxSweep(new OutboxDatabase(outbox)));
@@ -132,7 +132,7 @@ public final class Erasures implements AutoCloseable {
   /** Returns what an erasure of the terms would do. It changes nothing. */
   public Preview preview(List<Term> terms, Consumer<String> progress) {
     Scrubber scrubber = Scrubber.forPreview(terms);
-    Remainders remainders = new Remainders(terms);
+    RemainingNameCollector remainders = new RemainingNameCollector(terms);
     Scrubber given =
         Scrubber.forPreview(
             terms.stream().filter(term -> term.origin().equals(Term.GIVEN)).toList());
@@ -212,7 +212,7 @@ public final class Erasures implements AutoCloseable {
       warnOfUnknownTables(tables);
     }
     RowRewrite.completeCommitted(writer, tables);
-    Replacements.dropAbandoned(writer);
+    PartitionMutation.dropAbandoned(writer);
     // The sweep of the events adds rows to the typed tables, so their partitions are listed after
     // it.
     Map<Boolean, List<MergeTreeTable>> isTyped =
@@ -308,11 +308,11 @@ public final class Erasures implements AutoCloseable {
       if (swept.equals(EVENTS)) {
         // A running fill may have read a payload before its removal.
         Replicas.awaitRunningInserts(writer);
-        new TypedTexts(writer, table).clearErased(rows.partition());
+        new TypedTextEraser(writer, table).clearErased(rows.partition());
       } else if (swept.equals(table.storedName())) {
         // A restore can add a row long after the erasure of its event.
-        new TypedTexts(writer, table).clearErased(rows.partition());
-        new TypedTexts(writer, table).clearNamed(rows.partition());
+        new TypedTextEraser(writer, table).clearErased(rows.partition());
+        new TypedTextEraser(writer, table).clearNamed(rows.partition());
       }
     }
   }
@@ -338,7 +338,7 @@ public final class Erasures implements AutoCloseable {
         .filter(
             table ->
                 !StagingTables.isStaging(table.name())
-                    || (withStaging && !table.name().startsWith(Replacements.COMMAND + "_")))
+                    || (withStaging && !table.name().startsWith(PartitionMutation.COMMAND + "_")))
         .sorted(SWEEP_ORDER)
         .toList();
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Stores GitHub's published examples, every second one as a form, and reads them again. */
-class StoredEventsIT {
+class StoredEventReaderIT {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -59,7 +59,7 @@ class StoredEventsIT {
   @Test
   void pagesHaveEachEventOnceWithTheObjectsOfItsBody() {
     Map<String, List<ModelObject>> objectsByEvent = new HashMap<>();
-    new StoredEvents(writer, 7)
+    new StoredEventReader(writer, 7)
         .read(
             event ->
                 assertThat(objectsByEvent.put(event.eventId(), event.objects().orElseThrow()))
@@ -73,9 +73,9 @@ class StoredEventsIT {
     String months = "SELECT uniqExact(toYYYYMM(payload_time)) FROM normalized_events";
     assertThat(Integer.parseInt(writer.text(months, "TSV").strip())).isGreaterThan(10);
 
-    assertThat(new StoredEvents(writer).monthRanges("true", Map.of())).hasSize(1);
-    assertThat(new StoredEvents(writer, 7).monthRanges("true", Map.of())).hasSizeGreaterThan(1);
-    assertThat(new StoredEvents(writer).monthRanges("false", Map.of())).isEmpty();
+    assertThat(new StoredEventReader(writer).monthRanges("true", Map.of())).hasSize(1);
+    assertThat(new StoredEventReader(writer, 7).monthRanges("true", Map.of())).hasSizeGreaterThan(1);
+    assertThat(new StoredEventReader(writer).monthRanges("false", Map.of())).isEmpty();
   }
 
   @Test

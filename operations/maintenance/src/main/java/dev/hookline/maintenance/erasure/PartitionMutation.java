@@ -9,7 +9,7 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
-import dev.hookline.schema.objects.BufferedInserts;
+import dev.hookline.schema.objects.InsertBuffer;
 import dev.hookline.schema.objects.RowBinary;
 import java.time.Duration;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * <p>The new values are staged in a table, under the hash of the old values. So no statement
  * contains an erased string, and a value that somebody else has changed meanwhile is left alone.
  */
-final class Replacements {
+final class PartitionMutation {
 
   /** The command in the names of the staging tables. */
   static final String COMMAND = "erase";
@@ -42,17 +42,17 @@ final class Replacements {
   private final ClickHouseClient writer;
   private final SweptRows rows;
   private final Consumer<Sql> beforeRemoval;
-  private final BufferedInserts inserts;
+  private final InsertBuffer inserts;
   private final Set<Column> changedColumns = new LinkedHashSet<>();
   private final Set<String> stagedKeys = new HashSet<>();
   private String valuesTable = "";
   private long stagedChars;
 
-  Replacements(ClickHouseClient writer, SweptRows rows, Consumer<Sql> beforeRemoval) {
+  PartitionMutation(ClickHouseClient writer, SweptRows rows, Consumer<Sql> beforeRemoval) {
     this.beforeRemoval = beforeRemoval;
     this.writer = writer.withTimeout(MUTATION_TIMEOUT);
     this.rows = rows;
-    this.inserts = new BufferedInserts(writer);
+    this.inserts = new InsertBuffer(writer);
   }
 
   /** Drops the staging tables of killed sweeps, unless an unfinished mutation reads them. */

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Runs the providers over the stored payloads. It reads {@code normalized_events} in pages, because
  * the server buffers each result and limits the time of a query. A read-only user is enough.
  */
-public final class StoredEvents {
+public final class StoredEventReader {
 
   /** The sorting key of {@code normalized_events}. */
   public static final String KEY = "org, source, event_type, payload_time, event_id";
@@ -51,11 +51,11 @@ public final class StoredEvents {
   private final int maxPageRows;
 
   /** Reads the client's database. */
-  public StoredEvents(ClickHouseClient clickHouse) {
+  public StoredEventReader(ClickHouseClient clickHouse) {
     this(clickHouse, MAX_PAGE_ROWS);
   }
 
-  StoredEvents(ClickHouseClient clickHouse, int maxPageRows) {
+  StoredEventReader(ClickHouseClient clickHouse, int maxPageRows) {
     this.clickHouse = clickHouse;
     this.maxPageRows = maxPageRows;
   }

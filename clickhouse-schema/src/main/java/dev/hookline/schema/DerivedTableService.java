@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * <p>The YAML files of the folder go to {@link TypedTableMigrator} first, because a query may read
  * them.
  */
-public final class OwnTables {
+public final class DerivedTableService {
 
   private static final int MAX_FILE_BYTES = 32 * 1024;
   private static final String NAME = "[a-z][a-z0-9_]{0,63}";
@@ -66,7 +66,7 @@ public final class OwnTables {
    *
    * @param report gets a line for each table that has changed, and for each error
    */
-  public OwnTables(ClickHouseClient client, Consumer<String> report) {
+  public DerivedTableService(ClickHouseClient client, Consumer<String> report) {
     // Any number that is computed from a column such as org has the type LowCardinality.
     this.client = client.withSettings(Map.of("allow_suspicious_low_cardinality_types", "1"));
     this.database = client.database() + "_own";

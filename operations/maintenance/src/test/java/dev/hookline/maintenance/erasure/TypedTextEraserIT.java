@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An erasure takes a person's texts from a typed table, and no number. */
-class TypedTextsIT {
+class TypedTextEraserIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -33,13 +33,13 @@ class TypedTextsIT {
 
   @TempDir Path home;
   private Shop shop;
-  private Erasures erasures;
+  private ErasureService erasures;
 
   @BeforeEach
   void create() throws IOException {
     shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), home);
     erasures =
-        new Erasures(
+        new ErasureService(
             shop.writer(),
             ErasureConfigs.in(home.resolve("erasures")),
             Settings.of(OutboxConfig.class, Map.of()));

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Erases Barbara from the {@link Company}. The tests are the steps of one story. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class ErasuresIT {
+class ErasureServiceIT {
 
   @RegisterExtension
   static final ServersExtension STACK =
@@ -59,7 +59,7 @@ class ErasuresIT {
 
   private static ClickHouseClient writer;
   private static OutboxDatabase outbox;
-  private static Erasures erasures;
+  private static ErasureService erasures;
   private static List<List<String>> numbersBefore;
 
   @BeforeAll
@@ -67,7 +67,7 @@ class ErasuresIT {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
     OutboxConfig postgres = OutboxConfig.at(STACK.postgres().endpoint());
     outbox = new OutboxDatabase(postgres);
-    erasures = new Erasures(writer, ErasureConfigs.in(home.resolve("erasures")), postgres);
+    erasures = new ErasureService(writer, ErasureConfigs.in(home.resolve("erasures")), postgres);
 
     Company.write(writer);
     run(
@@ -204,7 +204,7 @@ class ErasuresIT {
   @Order(6)
   void aMissingOrWrongKeyIsAnError() throws Exception {
     Path other = Files.createDirectory(home.resolve("other"));
-    try (Erasures elsewhere = new Erasures(writer, ErasureConfigs.in(other), OutboxConfig.NONE)) {
+    try (ErasureService elsewhere = new ErasureService(writer, ErasureConfigs.in(other), OutboxConfig.NONE)) {
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("is missing");
       Files.writeString(other.resolve("key"), "another");
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("another key");
@@ -279,7 +279,7 @@ class ErasuresIT {
   }
 
   private static List<List<String>> numbers() {
-    return NUMBERS.stream().map(ErasuresIT::run).toList();
+    return NUMBERS.stream().map(ErasureServiceIT::run).toList();
   }
 
   private static List<String> run(String sql) {

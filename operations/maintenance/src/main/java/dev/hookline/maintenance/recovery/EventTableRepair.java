@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
-record EventTables(ClickHouseClient writer) {
+record EventTableRepair(ClickHouseClient writer) {
 
   private static final String DUPLICATES =
       """

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins that also mean something else. The list of words has kafka, but not corvid or larch. */
-class AmbiguousLoginsIT {
+class AmbiguousLoginDetectorIT {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -59,8 +59,8 @@ class AmbiguousLoginsIT {
         WHERE event_id IN ('3', '4') ORDER BY event_id""";
     List<String> rowsOfOthers = run(others);
 
-    try (Erasures erasures =
-        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
+    try (ErasureService erasures =
+        new ErasureService(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       List<Term> terms = find("kafka", List.of()).terms();
       assertThat(erasures.preview(terms, step -> {}).remainders().examples())
           .contains("Upgrade Kafka", "libs/kafka/pom.xml")
@@ -114,8 +114,8 @@ class AmbiguousLoginsIT {
     assertThat(List.of("zig", "smith", "lee", "ann", "zquill"))
         .filteredOn(login -> find(login, List.of()).terms().get(0).isWord())
         .containsExactly("zig", "smith", "lee");
-    try (Erasures erasures =
-        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
+    try (ErasureService erasures =
+        new ErasureService(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       erasures.add(List.of(new Term("zquill", true, "")));
       List<Term> again = List.of(new Term("zquill", false, ""), new Term("ann", false, ""));
       assertThat(erasures.keepWords(again, List.of()))
@@ -179,8 +179,8 @@ class AmbiguousLoginsIT {
   void thePreviewListsTheNameInColumnsThatNeverChange(@TempDir Path directory) {
     run(
         "CREATE TABLE own (topic String, tags Map(String, String)) ENGINE = MergeTree ORDER BY topic");
-    try (Erasures erasures =
-        new Erasures(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
+    try (ErasureService erasures =
+        new ErasureService(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {
       run("INSERT INTO own VALUES ('ask zquill', {'by': 'zquill'})");
       List<Term> terms = List.of(new Term("zquill", false, ""));
 

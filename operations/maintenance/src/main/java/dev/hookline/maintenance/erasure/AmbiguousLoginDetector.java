@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. No list
  * has all words, so it also looks at how other people of this installation use the login.
  */
-final class AmbiguousLogins {
+final class AmbiguousLoginDetector {
 
   /** Selects the words that have a meaning in this installation. */
   private static final String VOCABULARY =
@@ -66,12 +66,12 @@ final class AmbiguousLogins {
    *
    * @param person all normalized strings of the person
    */
-  AmbiguousLogins(ClickHouseClient clickHouse, PayloadSearch payloads, Set<String> person) {
+  AmbiguousLoginDetector(ClickHouseClient clickHouse, PayloadSearch payloads, Set<String> person) {
     this.payloads = payloads;
     this.clickHouse = clickHouse;
     this.person = person;
     try (InputStream list =
-        Objects.requireNonNull(AmbiguousLogins.class.getResourceAsStream("words.txt"))) {
+        Objects.requireNonNull(AmbiguousLoginDetector.class.getResourceAsStream("words.txt"))) {
       words.addAll(List.of(new String(list.readAllBytes(), UTF_8).split("\\s+", -1)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -117,7 +117,7 @@ final class AmbiguousLogins {
 
   /** Returns whether the fields of a payload use the login for somebody or something else. */
   private boolean isUsedInPayloads(String login) {
-    OtherMeanings meanings = new OtherMeanings(login, isDerivedFromName(login), person);
+    OtherMeaningSearch meanings = new OtherMeaningSearch(login, isDerivedFromName(login), person);
     payloads.read(List.of(login), meanings::search);
     return meanings.isFound();
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The log of {@link AuditedLog} stands for what Kafka has after a truncation. */
-class TruncationsIT extends AuditedLog {
+class TruncationRepairIT extends AuditedLog {
 
   private static final Instant RECEIVED = Instant.parse("2024-05-01T12:00:00Z");
   private static final Instant NOW = Instant.parse("2024-05-01T13:00:00Z");
@@ -86,7 +86,7 @@ class TruncationsIT extends AuditedLog {
 
   private static List<Truncation> repair() {
     try (WebhookLog log = new WebhookLog(connections(STACK.clickHouse().httpUrl()).kafka())) {
-      return new Truncations(writer(), log, NOW).repair();
+      return new TruncationRepair(writer(), log, NOW).repair();
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  *   <li>A whole value, such as a language or a status, in a payload that is not about the person.
  * </ul>
  */
-final class OtherMeanings {
+final class OtherMeaningSearch {
 
   private final String login;
   private final boolean isDerivedFromName;
@@ -29,7 +29,7 @@ final class OtherMeanings {
    *     means the person
    * @param person all normalized strings of the person
    */
-  OtherMeanings(String login, boolean isDerivedFromName, Set<String> person) {
+  OtherMeaningSearch(String login, boolean isDerivedFromName, Set<String> person) {
     this.login = login;
     this.isDerivedFromName = isDerivedFromName;
     this.person = person;

@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RemaindersTest {
+class RemainingNameCollectorTest {
 
-  private final Remainders remainders =
-      new Remainders(
+  private final RemainingNameCollector remainders =
+      new RemainingNameCollector(
           Stream.of("zquill", "zoë quill", "ann", "b. zquill")
               .map(text -> new Term(text, false, ""))
               .toList());
@@ -37,7 +37,7 @@ class RemaindersTest {
 
   @Test
   void aShortNameWithinAHashIsNoRemainder() {
-    Remainders ofAda = new Remainders(List.of(new Term("ada de vries", false, "")));
+    RemainingNameCollector ofAda = new RemainingNameCollector(List.of(new Term("ada de vries", false, "")));
     String hash = "3ada7" + "0".repeat(32) + "4de";
     List.of(hash, "commit/" + hash, "0198c0de-1ada-7000-8de1-00000000ada1", "ada2", hash + "-ada")
         .forEach(ofAda::search);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** Collects RowBinary rows for each table, and inserts them 8 MiB at a time. Not thread-safe. */
-public final class BufferedInserts {
+public final class InsertBuffer {
 
   private static final int MAX_BUFFERED_BYTES = 8 << 20;
 
@@ -16,7 +16,7 @@ public final class BufferedInserts {
   private final Map<String, ByteArrayOutputStream> buffers = new HashMap<>();
 
   /** Creates empty buffers. */
-  public BufferedInserts(ClickHouseClient writer) {
+  public InsertBuffer(ClickHouseClient writer) {
     this.writer = writer;
   }
 

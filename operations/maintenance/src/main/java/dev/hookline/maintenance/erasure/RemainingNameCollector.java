@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * as {@code feature/ann-cache} or {@code Müller, Ann}. The search is looser than the {@link
  * Scrubber}: it finds parts of words and parts of a name, and it ignores accents. Not thread-safe.
  */
-public final class Remainders {
+public final class RemainingNameCollector {
 
   private static final int MAX_EXAMPLES = 100;
 
@@ -37,7 +37,7 @@ public final class Remainders {
   private final Map<String, Integer> examplesByWord = new HashMap<>();
   private boolean isTruncated;
 
-  Remainders(List<Term> terms) {
+  RemainingNameCollector(List<Term> terms) {
     this.names =
         terms.stream()
             .flatMap(term -> Arrays.stream(fold(term.text()).split("[\\s,]+", -1)))

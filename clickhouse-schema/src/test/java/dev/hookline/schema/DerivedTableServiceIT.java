@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Own tables, with the grants of {@code hookline up}. */
-class OwnTablesIT {
+class DerivedTableServiceIT {
   private static final String HEADER = "-- every: 1d\n";
   private static final String AMOUNTS =
       "SELECT sum(toUInt8(JSONExtractString(assumeNotNull(payload), 'amount'))) AS total FROM v_events_with_payloads";
@@ -258,13 +258,13 @@ class OwnTablesIT {
 
   private static List<String> apply(Path directory) {
     List<String> lines = new ArrayList<>();
-    new OwnTables(as(Password.MIGRATION), lines::add).apply(directory, "");
+    new DerivedTableService(as(Password.MIGRATION), lines::add).apply(directory, "");
     return lines;
   }
 
   private static List<String> refresh() {
     List<String> lines = new ArrayList<>();
-    new OwnTables(as(Password.WRITER), lines::add).refresh();
+    new DerivedTableService(as(Password.WRITER), lines::add).refresh();
     return lines;
   }
 

@@ -18,7 +18,7 @@ import java.util.Map;
  * of the lost records get a topic id of their own, which contains {@code @}. So audits, decisions
  * and replays treat them as rows of an earlier topic. The job must be stopped. Idempotent.
  */
-record Truncations(ClickHouseClient writer, WebhookLog log, Instant now) {
+record TruncationRepair(ClickHouseClient writer, WebhookLog log, Instant now) {
 
   /** The number of offsets whose rows are in memory at once. */
   private static final int PAGE_OFFSETS = 100_000;

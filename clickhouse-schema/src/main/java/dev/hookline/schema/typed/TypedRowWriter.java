@@ -17,7 +17,7 @@ import java.util.StringJoiner;
  * lower half. A row that is made without a payload has the revision 0. So it never replaces values,
  * and it is made again if a restore brings the payload back.
  */
-final class TypedRows {
+final class TypedRowWriter {
   /** Bounds the time of a comparison, and the memory for its ids. */
   private static final int PAGE_ROWS = 100_000;
 
@@ -104,7 +104,7 @@ final class TypedRows {
   private final TypedTable table;
   private final List<TypedColumn> columns;
 
-  TypedRows(ClickHouseClient writer, TypedTable table) {
+  TypedRowWriter(ClickHouseClient writer, TypedTable table) {
     this.writer = writer.withSettings(SETTINGS).withServerTimeout();
     this.table = table;
     // The user may drop a column that the file no longer has.
