@@ -35,7 +35,8 @@ final class BackupTask implements PeriodicTask {
         .interval()
         .map(
             interval ->
-                new BackupTask(new BackupService(config.requireWriter(), config.backup()), interval));
+                new BackupTask(
+                    new BackupService(config.requireWriter(), config.backup()), interval));
   }
 
   Duration pollInterval() {

@@ -106,7 +106,8 @@ abstract class DataLossInjector implements FaultInjector {
   }
 
   private RecoveryResult recover() throws InterruptedException {
-    try (ErasureService erasures = new ErasureService(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
+    try (ErasureService erasures =
+        new ErasureService(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
       replace();
       return new Recovery(
               stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)

@@ -1,7 +1,5 @@
 package dev.hookline.chaos.upgrade;
 
-import dev.hookline.clients.clickhouse.Sql;
-import java.io.File;
 import static dev.hookline.chaos.stack.RunningStack.TIMEOUT;
 import static dev.hookline.chaos.stack.RunningStack.await;
 import static dev.hookline.chaos.stack.RunningStack.execute;
@@ -13,8 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
-import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.Http;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -31,6 +29,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.supervisor.LocalJob;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -64,7 +63,10 @@ class ReleaseRecorder {
 
   /** Adds the built command's plugins, so that the stack has all schemas of the build. */
   static final String CLASS_PATH =
-      RunningStack.CLASS_PATH + File.pathSeparator + System.getProperty("hookline.dist") + "/lib/cli/*";
+      RunningStack.CLASS_PATH
+          + File.pathSeparator
+          + System.getProperty("hookline.dist")
+          + "/lib/cli/*";
 
   /** ClickHouse does not list the columns of a view with parameters, but its comment has a call. */
   private static final String CALLS_OF_VIEWS =

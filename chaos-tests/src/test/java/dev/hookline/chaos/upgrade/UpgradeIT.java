@@ -1,6 +1,5 @@
 package dev.hookline.chaos.upgrade;
 
-import java.util.stream.Stream;
 import static dev.hookline.chaos.stack.RunningStack.await;
 import static dev.hookline.chaos.stack.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +33,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,9 +115,7 @@ class UpgradeIT {
     JsonNode audit = stack.runAudit().json();
     assertThat(audit.get("settled").asBoolean()).isTrue();
     assertThat(audit.get("examples").findValuesAsText("detail"))
-        .allSatisfy(
-            detail ->
-                assertThat(detail).contains("has a row that event"));
+        .allSatisfy(detail -> assertThat(detail).contains("has a row that event"));
     Sql changes =
         Sql.of(
             """

@@ -21,8 +21,8 @@ import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.DerivedTableService;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
 import java.net.URI;
@@ -214,7 +214,10 @@ public record Installation(
    */
   public boolean applyDerivedTables(Consumer<String> report) {
     return migrationClient()
-        .map(client -> new DerivedTableService(client, report).apply(tables, clickhouse.cluster.orElse("")))
+        .map(
+            client ->
+                new DerivedTableService(client, report)
+                    .apply(tables, clickhouse.cluster.orElse("")))
         .orElse(true);
   }
 

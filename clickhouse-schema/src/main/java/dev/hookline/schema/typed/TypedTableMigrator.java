@@ -15,12 +15,8 @@ import java.util.stream.Collectors;
 /**
  * Makes a typed table and its view match their file. A typed table can be the only copy of its
  * values, so nothing is ever dropped. A run that was killed can be repeated.
- *
- * @param client the migration user's client of Hookline's database
- * @param cluster empty for one server
- * @param report gets a line for each change, and for what is kept without a file
  */
-public record TypedTableMigrator(ClickHouseClient client, String cluster, Consumer<String> report) {
+public final class TypedTableMigrator {
   private static final Duration FILL_TIME = Duration.ofSeconds(30);
   private static final Duration PAGE_TIMEOUT = Duration.ofMinutes(5);
 
@@ -49,6 +45,23 @@ public record TypedTableMigrator(ClickHouseClient client, String cluster, Consum
       """
       SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
           AND startsWith(comment, {comment:String}) AND position(create_table_query, 'SQL SECURITY DEFINER') > 0""";
+
+  private final ClickHouseClient client;
+  private final String cluster;
+  private final Consumer<String> report;
+
+  /**
+   * Creates an instance.
+   *
+   * @param client the migration user's client of Hookline's database
+   * @param cluster empty for one server
+   * @param report gets a line for each change, and for what is kept without a file
+   */
+  public TypedTableMigrator(ClickHouseClient client, String cluster, Consumer<String> report) {
+    this.client = client;
+    this.cluster = cluster;
+    this.report = report;
+  }
 
   /**
    * Upgrades the tables of 0.4.0, with or without a file. Their views have a definer who may read

@@ -74,7 +74,8 @@ class StoredEventReaderIT {
     assertThat(Integer.parseInt(writer.text(months, "TSV").strip())).isGreaterThan(10);
 
     assertThat(new StoredEventReader(writer).monthRanges("true", Map.of())).hasSize(1);
-    assertThat(new StoredEventReader(writer, 7).monthRanges("true", Map.of())).hasSizeGreaterThan(1);
+    assertThat(new StoredEventReader(writer, 7).monthRanges("true", Map.of()))
+        .hasSizeGreaterThan(1);
     assertThat(new StoredEventReader(writer).monthRanges("false", Map.of())).isEmpty();
   }
 

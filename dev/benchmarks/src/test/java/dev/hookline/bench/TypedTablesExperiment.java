@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.typed.EventPosition;
 import dev.hookline.schema.typed.TypedTableFiller;
 import dev.hookline.schema.typed.TypedTables;

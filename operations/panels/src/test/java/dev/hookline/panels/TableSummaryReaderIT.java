@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.TableSummary.ColumnSummary;
-import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.DerivedTableService;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -33,7 +33,8 @@ class TableSummaryReaderIT {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
     summaries = new TableSummaryReader(database.analyst());
     DerivedTableService tables =
-        new DerivedTableService(database.writer(), line -> assertThat(line).doesNotStartWith("error"));
+        new DerivedTableService(
+            database.writer(), line -> assertThat(line).doesNotStartWith("error"));
     run(
         """
         INSERT INTO normalized_events (org, source, event_type, event_id, payload, received_at)

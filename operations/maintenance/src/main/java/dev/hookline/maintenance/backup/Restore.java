@@ -228,7 +228,7 @@ final class Restore {
 
   private void publish(MergeTreeTable target) {
     if (target.feedsViews()) {
-      // An INSERT would fire the views, whose own tables are in the backup too.
+      // An INSERT would fire the views, whose target tables are in the backup too.
       Sql attach =
           Sql.of(
               "ALTER TABLE %s ATTACH PARTITION ID {partition:String} FROM %s SETTINGS alter_sync = 2"

@@ -47,7 +47,8 @@ public final class ErasureService implements AutoCloseable {
    * @param remainders the strings that would still contain the name
    * @param discoveredPayloads how many payloads would be removed although they have no given string
    */
-  public record Preview(Map<String, Long> rows, RemainingNameCollector remainders, long discoveredPayloads) {}
+  public record Preview(
+      Map<String, Long> rows, RemainingNameCollector remainders, long discoveredPayloads) {}
 
   private static final String EVENTS = "normalized_events";
   private static final String OUTBOX = "outbox";

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Reads the payloads that may contain a string. It can return more payloads than match. */
-record PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
+final class PayloadSearch {
 
   /** Matches the strings whose other encodings the server can find. */
   private static final Pattern PLAIN = Pattern.compile("[\\w .@+-]+");
@@ -19,6 +19,14 @@ record PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
       WHERE _partition_id = {partition:String} AND payload IS NOT NULL
           AND ({read_all:Bool} OR multiSearchAnyCaseInsensitive(ifNull(payload, ''), (SELECT strings FROM private)))
       SETTINGS max_block_size = 1024, max_threads = 2""";
+
+  private final ClickHouseClient clickHouse;
+  private final Consumer<String> progress;
+
+  PayloadSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
+    this.clickHouse = clickHouse;
+    this.progress = progress;
+  }
 
   /** Passes each payload that may contain one of the normalized strings. */
   void read(List<String> strings, Consumer<String> reader) {

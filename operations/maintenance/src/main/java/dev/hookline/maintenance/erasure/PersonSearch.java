@@ -126,7 +126,8 @@ public final class PersonSearch {
   }
 
   private List<Term> terms(Request request) {
-    AmbiguousLoginDetector ambiguous = new AmbiguousLoginDetector(clickHouse, payloads, originByString.keySet());
+    AmbiguousLoginDetector ambiguous =
+        new AmbiguousLoginDetector(clickHouse, payloads, originByString.keySet());
     List<String> words = request.words().stream().map(Term::normalize).toList();
     List<String> everywhere = request.everywhere().stream().map(Term::normalize).toList();
     List<Term> terms = new ArrayList<>();

@@ -26,20 +26,25 @@ import java.util.stream.Collectors;
  * <p>Before a rewrite reads a row, it aborts all other drafts of the table and completes all
  * journals. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
  */
-record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
+final class RowRewrite {
 
   /** In these engines a merge adds up the rows of one key, which changes their content. */
   private static final Pattern AGGREGATING_ENGINE =
       Pattern.compile("(Summing|Aggregating|Coalescing)MergeTree");
 
-  RowRewrite {
-    writer = writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT);
+  private final ClickHouseClient writer;
+  private final MergeTreeTable table;
+
+  RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
+    this.writer = writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT);
+    this.table = table;
   }
 
   /** Completes the rewrites that were committed by a sweep that is dead, or still active. */
   static void completeCommitted(ClickHouseClient writer, List<MergeTreeTable> tables) {
     List<String> journals =
-        StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + ".*_journal");
+        StagingTables.list(
+            writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + ".*_journal");
     for (MergeTreeTable table : tables) {
       RowRewrite rewrite = new RowRewrite(writer, table);
       journals.stream()
@@ -65,7 +70,8 @@ record RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
         rows.bind(
             "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple() EMPTY AS %s"
                 .formatted(prefix, oldRows)));
-    StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + tableId()).stream()
+    StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + tableId())
+        .stream()
         .map(RowRewrite::prefixOf)
         .filter(otherPrefix -> !otherPrefix.equals(prefix))
         .distinct()

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Like the payload, they can identify the person without the name, as a street address does.
  * Idempotent.
  */
-record TypedTextEraser(ClickHouseClient writer, TypedTable table) {
+final class TypedTextEraser {
   /** The hashes of one mutation must fit into one bound value, which is at most 128 KiB. */
   private static final int MAX_HASHES = 3_000;
 
@@ -37,6 +37,14 @@ record TypedTextEraser(ClickHouseClient writer, TypedTable table) {
       """
       ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String}
       WHERE hex(sipHash128(org, event_id)) IN {hashes:Array(String)} SETTINGS mutations_sync = 2""";
+
+  private final ClickHouseClient writer;
+  private final TypedTable table;
+
+  TypedTextEraser(ClickHouseClient writer, TypedTable table) {
+    this.writer = writer;
+    this.table = table;
+  }
 
   /** Clears the rows whose payload an erasure has removed. */
   void clearErased(String partition) {

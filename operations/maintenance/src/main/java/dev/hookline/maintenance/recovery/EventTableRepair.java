@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
-record EventTableRepair(ClickHouseClient writer) {
+final class EventTableRepair {
 
   private static final String DUPLICATES =
       """
@@ -41,6 +41,12 @@ record EventTableRepair(ClickHouseClient writer) {
 
   /** The hashes of the events must fit into one statement. */
   private static final int MAX_LISTED_EVENTS = 3_000;
+
+  private final ClickHouseClient writer;
+
+  EventTableRepair(ClickHouseClient writer) {
+    this.writer = writer;
+  }
 
   private record Orphans(String table, List<String> events) {}
 

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes all views exact for the events that ClickHouse or Kafka still has, while deliveries
+ * Makes all views correct for the events that ClickHouse or Kafka still has, while deliveries
  * continue.
  *
  * <ol>

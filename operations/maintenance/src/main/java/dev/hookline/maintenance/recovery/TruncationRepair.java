@@ -18,7 +18,7 @@ import java.util.Map;
  * of the lost records get a topic id of their own, which contains {@code @}. So audits, decisions
  * and replays treat them as rows of an earlier topic. The job must be stopped. Idempotent.
  */
-record TruncationRepair(ClickHouseClient writer, WebhookLog log, Instant now) {
+final class TruncationRepair {
 
   /** The number of offsets whose rows are in memory at once. */
   private static final int PAGE_OFFSETS = 100_000;
@@ -78,6 +78,16 @@ record TruncationRepair(ClickHouseClient writer, WebhookLog log, Instant now) {
       """
       ALTER TABLE normalized_events UPDATE topic_id = concat(topic_id, '@truncated')
       WHERE ${is_lost} SETTINGS mutations_sync = 2""";
+
+  private final ClickHouseClient writer;
+  private final WebhookLog log;
+  private final Instant now;
+
+  TruncationRepair(ClickHouseClient writer, WebhookLog log, Instant now) {
+    this.writer = writer;
+    this.log = log;
+    this.now = now;
+  }
 
   /**
    * Compares all rows with the log. Call it before the job's committed offsets are reset.

@@ -24,10 +24,8 @@ import java.util.stream.Collectors;
 /**
  * Reads rejects and stores the decisions about them. Every method can throw {@link
  * HooklineException}.
- *
- * @param clickHouse the auditor's client can read, and the writer's can also write
  */
-public record RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
+public final class RejectTable {
 
   /** The state of a reject whose event is in the log again, or has a row. */
   static final String REPLAYED = "replayed";
@@ -52,6 +50,19 @@ public record RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings
       WHERE topic = {topic:String} AND topic_id = {topic_id:String} AND payload IS NOT NULL
           AND kafka_partition = {partition:Int64} AND kafka_offset = {offset:Int64}
       LIMIT 1""";
+
+  private final ClickHouseClient clickHouse;
+  private final Consumer<String> warnings;
+
+  /**
+   * Creates an instance.
+   *
+   * @param clickHouse the auditor's client can read, and the writer's can also write
+   */
+  public RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
+    this.clickHouse = clickHouse;
+    this.warnings = warnings;
+  }
 
   /**
    * Returns the selected rejects, and warns if the limit leaves rejects out. Fails if an id of the

@@ -9,12 +9,23 @@ import java.util.UUID;
  * The temporary tables of one run of a command, such as {@code rebuild_0123456789ab_commits}. No
  * other run uses the same names. So a late statement of a killed run cannot touch the next run's
  * tables.
- *
- * @param prefix the command and a random id, such as {@code rebuild_0123456789ab_}
  */
-public record StagingTables(ClickHouseClient writer, String prefix) {
+public final class StagingTables {
 
   private static final String ANY_RUN = "_[0-9a-f]{12}_";
+
+  private final ClickHouseClient writer;
+  private final String prefix;
+
+  /**
+   * Creates an instance.
+   *
+   * @param prefix the command and a random id, such as {@code rebuild_0123456789ab_}
+   */
+  public StagingTables(ClickHouseClient writer, String prefix) {
+    this.writer = writer;
+    this.prefix = prefix;
+  }
 
   /** Chooses the names for a new run of a command. It creates no table. */
   public static StagingTables ofNewRun(ClickHouseClient writer, String command) {

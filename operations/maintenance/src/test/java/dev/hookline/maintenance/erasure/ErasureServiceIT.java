@@ -204,7 +204,8 @@ class ErasureServiceIT {
   @Order(6)
   void aMissingOrWrongKeyIsAnError() throws Exception {
     Path other = Files.createDirectory(home.resolve("other"));
-    try (ErasureService elsewhere = new ErasureService(writer, ErasureConfigs.in(other), OutboxConfig.NONE)) {
+    try (ErasureService elsewhere =
+        new ErasureService(writer, ErasureConfigs.in(other), OutboxConfig.NONE)) {
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("is missing");
       Files.writeString(other.resolve("key"), "another");
       assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("another key");

@@ -37,7 +37,8 @@ class RemainingNameCollectorTest {
 
   @Test
   void aShortNameWithinAHashIsNoRemainder() {
-    RemainingNameCollector ofAda = new RemainingNameCollector(List.of(new Term("ada de vries", false, "")));
+    RemainingNameCollector ofAda =
+        new RemainingNameCollector(List.of(new Term("ada de vries", false, "")));
     String hash = "3ada7" + "0".repeat(32) + "4de";
     List.of(hash, "commit/" + hash, "0198c0de-1ada-7000-8de1-00000000ada1", "ada2", hash + "-ada")
         .forEach(ofAda::search);
