@@ -14,19 +14,25 @@ public final class Checkout {
 
   private Checkout() {}
 
-  /**
-   * Lists the files under a directory, such as {@code src/main}, in every module of the root pom.
-   */
+  /** Lists the files under a directory, such as {@code src/main}, in every module. */
   public static List<Path> filesOfAllModules(String directory) throws IOException {
-    Path root = Path.of(System.getProperty("hookline.root"));
+    return filesBelow(Path.of(System.getProperty("hookline.root")), directory);
+  }
+
+  private static List<Path> filesBelow(Path module, String directory) throws IOException {
     List<Path> files = new ArrayList<>();
-    for (var module :
-        MODULE.matcher(Files.readString(root.resolve("pom.xml"))).results().toList()) {
-      Path start = root.resolve(module.group(1)).resolve(directory);
-      if (Files.isDirectory(start)) {
-        try (Stream<Path> tree = Files.walk(start)) {
-          tree.filter(Files::isRegularFile).forEach(files::add);
-        }
+    for (var child :
+        MODULE.matcher(Files.readString(module.resolve("pom.xml"))).results().toList()) {
+      Path start = module.resolve(child.group(1));
+      // The module of a profile may be missing.
+      if (Files.exists(start.resolve("pom.xml"))) {
+        files.addAll(filesBelow(start, directory));
+      }
+    }
+    Path start = module.resolve(directory);
+    if (Files.isDirectory(start)) {
+      try (Stream<Path> tree = Files.walk(start)) {
+        tree.filter(Files::isRegularFile).forEach(files::add);
       }
     }
     return files;
