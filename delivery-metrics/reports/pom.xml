@@ -8,10 +8,9 @@
   </parent>
 
   <artifactId>reports</artifactId>
-  <description>Panels, search, timelines and setup as data, and the web files that draw them: the console serves these files, and the HTML report inlines them.</description>
+  <description>Panels, search, timelines and setup as data, and the HTML report with the web files that draw the panels.</description>
 
   <properties>
-    <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
     <test.reruns>0</test.reruns>
   </properties>
 
@@ -31,34 +30,6 @@
 
   <build>
     <plugins>
-      <!-- ECharts comes from npm and goes into the jar: the page loads nothing from other servers. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>echarts</id>
-            <phase>generate-resources</phase>
-            <goals><goal>run</goal></goals>
-            <configuration>
-              <target xmlns:unless="ant:unless">
-                <available file="${echarts.archive}" property="fetched"/>
-                <exec executable="npm" dir="${project.build.directory}" failonerror="true" timeout="300000" unless:set="fetched">
-                  <arg line="pack --prefer-offline --loglevel=error echarts@${echarts.version}"/>
-                </exec>
-                <checksum file="${echarts.archive}" algorithm="SHA-256" property="sha256"/>
-                <fail message="${echarts.archive} has the SHA-256 ${sha256}, not the pinned one: remove it and build again">
-                  <condition><not><equals arg1="${sha256}" arg2="${echarts.sha256}"/></not></condition>
-                </fail>
-                <untar src="${echarts.archive}" compression="gzip" dest="${project.build.outputDirectory}/web/echarts">
-                  <patternset includes="package/dist/echarts.common.min.js package/LICENSE package/NOTICE package/licenses/*"/>
-                  <mapper type="flatten"/>
-                </untar>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The console's tests use this module's fixtures. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>

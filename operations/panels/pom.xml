@@ -13,6 +13,7 @@
 
   <properties>
     <hookline.layer>${layer.operations}</hookline.layer>
+    <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
     <test.reruns>0</test.reruns>
   </properties>
 
@@ -24,4 +25,37 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- ECharts comes from npm and goes into the jar: the page loads nothing from other servers. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>echarts</id>
+            <phase>generate-resources</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target xmlns:unless="ant:unless">
+                <available file="${echarts.archive}" property="fetched"/>
+                <exec executable="npm" dir="${project.build.directory}" failonerror="true" timeout="300000" unless:set="fetched">
+                  <arg line="pack --prefer-offline --loglevel=error echarts@${echarts.version}"/>
+                </exec>
+                <checksum file="${echarts.archive}" algorithm="SHA-256" property="sha256"/>
+                <fail message="${echarts.archive} has the SHA-256 ${sha256}, not the pinned one: remove it and build again">
+                  <condition><not><equals arg1="${sha256}" arg2="${echarts.sha256}"/></not></condition>
+                </fail>
+                <untar src="${echarts.archive}" compression="gzip" dest="${project.build.outputDirectory}/web/echarts">
+                  <patternset includes="package/dist/echarts.common.min.js package/LICENSE package/NOTICE package/licenses/*"/>
+                  <mapper type="flatten"/>
+                </untar>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -18,7 +18,6 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.http.BadRequestResponse;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
-import io.javalin.http.staticfiles.Location;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +58,9 @@ public final class ConsoleServer implements AutoCloseable {
             javalin -> {
               javalin.jetty.modifyServer(
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
-              javalin.staticFiles.add("/web", Location.CLASSPATH);
               addRoutes(javalin, config);
               addReadApi(javalin);
+              addWebFiles(javalin, new WebFiles());
             });
   }
 
@@ -116,6 +115,14 @@ public final class ConsoleServer implements AutoCloseable {
     routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
         HttpResponseException.class, (e, request) -> sendError(request, e.getStatus(), e));
+  }
+
+  /** These routes come last, because the first route that matches a request answers it. */
+  private static void addWebFiles(JavalinConfig javalin, WebFiles files) {
+    javalin.routes.get("/", request -> files.send(request, "index.html"));
+    javalin.routes.get("/{file}", request -> files.send(request, request.pathParam("file")));
+    javalin.routes.get(
+        "/echarts/{file}", request -> files.send(request, "echarts/" + request.pathParam("file")));
   }
 
   private void addReadApi(JavalinConfig javalin) {
@@ -187,6 +194,7 @@ public final class ConsoleServer implements AutoCloseable {
     return server.unsafe.internalRouter.allHttpHandlers().stream()
         .filter(route -> route.endpoint.method.isHttpMethod())
         .map(route -> route.endpoint.path)
+        .filter(path -> !path.endsWith("{file}"))
         .toList();
   }
 

@@ -143,7 +143,7 @@ class RefusalCounterTest {
     Path root = Path.of(System.getProperty("hookline.root"));
     String page =
         Files.readString(
-            root.resolve("delivery-metrics/reports/src/main/resources/web/refusals.js"));
+            root.resolve("console/src/main/resources/web/refusals.js"));
     String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
 
     // Another method than POST is no delivery.

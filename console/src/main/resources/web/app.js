@@ -10,7 +10,7 @@ import { panelCard } from "./panel.js";
 import { pipelineCard, watchPipeline } from "./pipeline.js";
 import { refusalCards } from "./refusals.js";
 import { showFirstStep, showSetup, showSources } from "./setup.js";
-import { ownTableCards, watchOwnTables } from "./own-tables.js";
+import { ownTableCards, watchOwnTables } from "./table-summaries.js";
 import { showTracePage, TRACE_PAGES } from "./trace.js";
 
 const REFRESH_MS = 15_000;

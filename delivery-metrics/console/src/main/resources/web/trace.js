@@ -3,7 +3,7 @@ import { get } from "./api.js";
 import { element, replace } from "./dom.js";
 import { eventCards } from "./events.js";
 import { itemsCard, linked, plain, statusTag } from "./items.js";
-import { searchCards } from "./search.js";
+import { searchCards } from "./search-results.js";
 import { APPLY, code, showCommand, snippet } from "./setup.js";
 import { stepsCard, timelineCard } from "./timeline.js";
 import { link, parameters } from "./url.js";

@@ -1,0 +1,53 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.javalin.http.Context;
+import io.javalin.http.NotFoundResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+
+/**
+ * Serves the {@code /web} directories of all jars as one directory. Javalin's static files would
+ * read only the first jar. Thread-safe.
+ */
+final class WebFiles {
+  /** Matches no dot segment, which could lead to another resource. */
+  private static final Pattern NAME = Pattern.compile("[\\w-]+\\.\\w+|echarts/\\w[\\w.-]*");
+
+  private static final Map<String, String> TYPES =
+      Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+
+  private record WebFile(byte[] content, String etag) {}
+
+  private final Map<String, WebFile> files = new ConcurrentHashMap<>();
+
+  /** Answers with a file. Javalin turns the response into a 304 if the browser has its ETag. */
+  void send(Context request, String name) {
+    WebFile file = files.computeIfAbsent(name, this::load);
+    String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain");
+    request
+        .header("Cache-Control", "max-age=0")
+        .header("ETag", file.etag())
+        .contentType(type + "; charset=utf-8")
+        .result(file.content());
+  }
+
+  private WebFile load(String name) {
+    try (InputStream in =
+        NAME.matcher(name).matches() ? WebFiles.class.getResourceAsStream("/web/" + name) : null) {
+      if (in == null) {
+        throw new NotFoundResponse("There is no such file.");
+      }
+      byte[] content = in.readAllBytes();
+      return new WebFile(content, "\"" + UUID.nameUUIDFromBytes(content) + "\"");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
