@@ -1,10 +1,10 @@
-// The alerts on the page Pipeline: the latest outbox messages, their destinations and the rules.
+// The alerts on the Pipeline page: the latest outbox messages, their destinations and the rules.
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
 import { capitalized, duration, element, folded, replaceIfChanged } from "./dom.js";
 import { captionViews } from "./panel.js";
 import { tableView } from "./table.js";
-import { parameter } from "./url.js";
+import { currentPage } from "./url.js";
 
 const REFRESH_MS = 2_000;
 const LEVELS = {
@@ -140,9 +140,9 @@ function show(response) {
   cards.forEach((created, i) => replaceIfChanged(alertCards.children[i], created));
 }
 
-/** Keeps the cards up to date while the page Pipeline is open. */
+/** Keeps the cards up to date while the Pipeline page is open. */
 export const watchAlerts = poller(async (isOutdated) => {
-  if (parameter("page") !== "pipeline") return null;
+  if (currentPage() !== "pipeline") return null;
   const response = await get("alerts").catch((error) => ({ problem: error.message }));
   if (!isOutdated()) show(response);
   return REFRESH_MS;

@@ -1,51 +1,36 @@
 // Shows the page that the URL selects, and keeps it up to date.
-import { filters, navigate, link, parameter } from "./url.js";
+import { currentPage, filters, navigate, link, parameter } from "./url.js";
 import { alertCards, watchAlerts } from "./alerts.js";
 import { get, poller } from "./api.js";
-import { showDetails } from "./details.js";
 import { element, pageTitle, replace, setText } from "./dom.js";
 import { latestEventsCard, watchLatestEvents } from "./events.js";
 import { showFilters } from "./filters.js";
+import { showObjectPage } from "./object-page.js";
 import { panelCard } from "./panel.js";
 import { pipelineCard, watchPipeline } from "./pipeline.js";
+import { plugin } from "./plugin.js";
 import { refusalCards } from "./refusals.js";
-import { showFirstStep, showSetup, showSources } from "./setup.js";
-import { ownTableCards, watchOwnTables } from "./table-summaries.js";
-import { showTracePage, TRACE_PAGES } from "./trace.js";
+import "./search.js";
+import { tableSummaryCards, watchTableSummaries } from "./table-summaries.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
-const NO_DATA_YET =
-  "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.";
-/** Former pages, and the pages that now have their content. */
-const MOVED = new Map([
-  ["data", "pipeline"],
-  ["alerts", "pipeline"],
-  ["system", "pipeline"],
-  ["people-and-agents", "pull-requests"],
-]);
-/** The pages that need no source of delivery metrics. */
-const EVENT_PAGES = ["pipeline", "setup"];
-/** Without such a source, the page Pipeline starts with these panels. */
-const LEADING_PANELS = ["events", "event-types"];
-const SCOPE_FILTERS = [
-  { name: "team", sqlName: "team", plural: "teams" },
-  { name: "repo", sqlName: "repo_id", plural: "repositories" },
-  { name: "service", sqlName: "service", plural: "services" },
+const PIPELINE_CARDS = [
+  pipelineCard,
+  refusalCards,
+  latestEventsCard,
+  tableSummaryCards,
+  alertCards,
 ];
 /** The filters that a page has only if one of its panels uses them. */
-const OPTIONAL_FILTERS = [...SCOPE_FILTERS, { name: "period", sqlName: "period" }];
-const searchBox = document.querySelector("[type=search]");
-const SEARCH_HINT = searchBox.placeholder;
+const OPTIONAL_FILTERS = [...plugin.filters, { name: "period", sqlName: "period" }];
 const main = document.querySelector("main");
 const [content, scope, problem] = ["page", "scope", "problem"].map((id) =>
   document.getElementById(id),
 );
 
 let pages;
-/** Whether the organisation has sources, and none of them feeds the delivery metrics. */
-let eventsOnly = false;
-/** The latest requested URL and the URL whose cards are shown, both without the details dialog. */
+/** The latest requested URL and the URL whose cards are shown, both without a plugin's dialog. */
 let requestedUrl, shownUrl;
 /** The response that each card shows, as JSON. */
 const rendered = new WeakMap();
@@ -76,10 +61,6 @@ function failureText({ isPermanent, message }) {
     : `${message} The page is not up to date, and will retry.`;
 }
 
-function currentPage() {
-  return parameter("page") || "delivery";
-}
-
 /** Returns the filters that apply to the current page. The others stay in the URL, for the next page. */
 function pageFilters() {
   const used = (pages.get(currentPage()) ?? []).flatMap((panel) => panel.parameters);
@@ -91,7 +72,8 @@ function pageFilters() {
 }
 
 async function loadPages() {
-  const loaded = new Map(Object.entries({ ...(await get("pages")), setup: [] }));
+  const loaded = new Map(Object.entries(await get("pages")));
+  for (const page of plugin.tabs.keys()) loaded.set(page, []);
   document
     .querySelector("nav")
     .replaceChildren(
@@ -105,30 +87,16 @@ async function showNavigation() {
   const page = currentPage();
   for (const tab of document.querySelectorAll("nav a")) {
     tab.href = link({ page: tab.dataset.page });
-    tab.hidden = isHidden(tab.dataset.page);
+    tab.hidden = plugin.isHidden(tab.dataset.page);
     tab.ariaCurrent = tab.dataset.page === page ? "page" : null;
   }
   document.getElementById("completeness").href = link({ page: "pipeline" });
-  main.classList.toggle("unfiltered", TRACE_PAGES.includes(page));
+  main.classList.toggle("unfiltered", plugin.objectPages.has(page));
   if (shownUrl !== requestedUrl) showTitle(isPage(page) ? pageTitle(page) : "No such page");
 }
 
 function isPage(page) {
-  return pages.has(page) || TRACE_PAGES.includes(page);
-}
-
-function isHidden(page) {
-  return eventsOnly && pages.has(page) && !EVENT_PAGES.includes(page);
-}
-
-/** Hides what does not apply to the organisation's sources. */
-function adaptToSources(choices) {
-  if (eventsOnly === choices.eventsOnly) return;
-  eventsOnly = choices.eventsOnly;
-  shownUrl = null;
-  content.replaceChildren();
-  searchBox.placeholder = eventsOnly ? "Event id" : SEARCH_HINT;
-  showNavigation();
+  return pages.has(page) || plugin.objectPages.has(page);
 }
 
 function showTitle(title) {
@@ -145,8 +113,12 @@ function setParameter(name, value) {
 
 /** Returns the delay of the next call, if it should come sooner than usual. */
 async function showCards(page, choices, isOutdated) {
-  adaptToSources(choices);
-  if (isHidden(page)) {
+  if (plugin.adaptTo(choices)) {
+    shownUrl = null;
+    content.replaceChildren();
+    showNavigation();
+  }
+  if (pages.has(page) && plugin.isHidden(page)) {
     setParameter("page", "pipeline");
     return route();
   }
@@ -155,29 +127,32 @@ async function showCards(page, choices, isOutdated) {
     requestedUrl = link();
     showNavigation();
     watchLatestEvents();
-    watchOwnTables();
+    watchTableSummaries();
   }
   setTimeout(() => showFilters(choices, pageFilters())); // while the panels load
   if (!isPage(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
     const unknown = `No data: no event of the organisation “${choices.org}” has arrived.`;
-    return showMessage(page, choices.org ? unknown : NO_DATA_YET);
+    return showMessage(page, choices.org ? unknown : plugin.noDataText);
   }
   if (!choices.hasEvents) return showWithoutEvents(page, choices, isOutdated);
-  if (TRACE_PAGES.includes(page)) return showTrace(page, choices.org, isOutdated);
-  if (page === "setup") return showSetupPage(choices.org, isOutdated);
+  if (plugin.objectPages.has(page)) return showObject(page, choices.org, isOutdated);
+  if (plugin.tabs.has(page)) return showTab(page, choices.org, isOutdated);
   return showPanels(page, isOutdated);
 }
 
 async function showWithoutEvents(page, choices, isOutdated) {
-  if (shownUrl !== `${requestedUrl} without events`) showMessage(page);
+  const waiting = `No event of “${choices.org}” has arrived yet. This page fills by itself when one does.`;
+  if (shownUrl !== `${requestedUrl} without events`) {
+    showMessage(page, !plugin.showFirstStep && waiting);
+  }
   shownUrl = `${requestedUrl} without events`;
-  await showFirstStep(content, choices, isOutdated);
+  await plugin.showFirstStep?.(content, choices, isOutdated);
   return RETRY_MS;
 }
 
-async function showTrace(page, org, isOutdated) {
-  const title = await showTracePage(page, content, org, isOutdated);
+async function showObject(page, org, isOutdated) {
+  const title = await showObjectPage(page, content, org, isOutdated);
   if (isOutdated()) return;
   if (shownUrl !== requestedUrl) scrollTo(0, 0);
   shownUrl = requestedUrl;
@@ -185,9 +160,9 @@ async function showTrace(page, org, isOutdated) {
   setText(scope, `${org}, times in ${parameter("tz") || "UTC"}`);
 }
 
-async function showSetupPage(org, isOutdated) {
-  if (shownUrl !== requestedUrl) showMessage("setup");
-  const filter = await (eventsOnly ? showSources : showSetup)(content, org, isOutdated);
+async function showTab(page, org, isOutdated) {
+  if (shownUrl !== requestedUrl) showMessage(page);
+  const filter = await plugin.tabs.get(page)(content, org, isOutdated);
   if (isOutdated()) return;
   if (shownUrl !== requestedUrl) scrollToAnchor();
   shownUrl = requestedUrl;
@@ -197,9 +172,8 @@ async function showSetupPage(org, isOutdated) {
 async function showPanels(page, isOutdated) {
   const isNewUrl = shownUrl !== requestedUrl;
   const requests = pages.get(page).map(loadPanel);
-  // On an empty page, the findings do not wait for the slower panels.
   const first = await requests[0];
-  const isEarly = first.panel.chart === "findings" && first.table && !content.hasChildNodes();
+  const isEarly = plugin.appearsEarly(first.panel) && first.table && !content.hasChildNodes();
   if (isEarly && !isOutdated()) showCard(first);
   const responses = await Promise.all(requests);
   if (isOutdated()) return;
@@ -232,9 +206,9 @@ function sleep(ms) {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Returns a note such as "all teams" if a panel cannot apply a selected filter. */
+/** Returns a note such as "all regions" if a panel cannot apply a selected filter. */
 function ignoredFiltersNote(panel) {
-  const ignored = SCOPE_FILTERS.filter(
+  const ignored = plugin.filters.filter(
     ({ name, sqlName }) => pageFilters()[name] && !panel.parameters.includes(sqlName),
   );
   return ignored.length > 0 && `all ${ignored.map(({ plural }) => plural).join(" and ")}`;
@@ -249,28 +223,31 @@ function showCard(response) {
   const old = document.getElementById(`panel-${panel.name}`);
   if (isLoaded(panel) && (error || rendered.get(old) === JSON.stringify(response))) return;
   const note = ignoredFiltersNote(panel);
-  const card = panelCard(panel, { table, link, note, error, retry: showPage });
+  const card = (plugin.panelCard ?? panelCard)(panel, {
+    table,
+    link,
+    note,
+    error,
+    retry: showPage,
+  });
   rendered.set(card, JSON.stringify(response));
   if (old) replace(old, card);
-  else if (eventsOnly && LEADING_PANELS.includes(panel.name)) latestEventsCard.before(card);
-  else content.append(card);
+  else content.insertBefore(card, plugin.cardAfter(panel));
 }
 
 /** Removes the panels. The pipeline, the refusals and the alerts stay: they need no data. */
 function showMessage(page, text) {
   shownUrl = null;
   setText(scope, "");
-  const cards = eventsOnly
-    ? [latestEventsCard, refusalCards, ownTableCards, pipelineCard, alertCards]
-    : [pipelineCard, refusalCards, latestEventsCard, ownTableCards, alertCards];
-  const kept = page === "pipeline" ? cards : [];
+  const kept = page === "pipeline" ? plugin.orderCards(PIPELINE_CARDS) : [];
   [...content.children].filter((card) => !kept.includes(card)).forEach((card) => card.remove());
   if (kept.some((card) => !card.isConnected)) content.append(...kept);
-  if (text) content.append(element("p", { class: "card wide empty" }, text));
+  if (text) content.prepend(element("p", { class: "card wide empty" }, text));
 }
 
 function route() {
-  if (MOVED.has(currentPage())) setParameter("page", MOVED.get(currentPage()));
+  const successor = plugin.movedPages.get(currentPage());
+  if (successor) setParameter("page", successor);
   if (requestedUrl !== link()) {
     requestedUrl = link();
     main.ariaBusy = true;
@@ -278,10 +255,9 @@ function route() {
     // Start polling the pipeline after the panels have loaded, or after 1 s.
     Promise.race([showPage(), sleep(1_000)]).then(watchPipeline);
     watchAlerts();
-    watchOwnTables();
+    watchTableSummaries();
   }
   watchLatestEvents();
-  showDetails();
 }
 
 addEventListener("popstate", route);

@@ -1,15 +1,17 @@
 // The list of the latest events, and the page of one event.
 import { get, getText, poller } from "./api.js";
-import { element, folded, replace, setText } from "./dom.js";
+import { code, element, folded, replace, setText } from "./dom.js";
 import { itemsCard, linked, plain, statusTag, time } from "./items.js";
-import { code } from "./setup.js";
+import { plugin } from "./plugin.js";
 import { linkedText, tableView } from "./table.js";
-import { filters, link, navigate, parameter, parameters, query } from "./url.js";
+import { currentPage, filters, link, navigate, parameter, parameters, query } from "./url.js";
 
 const REFRESH_MS = 5_000;
 const MAX_PAYLOAD_CHARACTERS = 20_000;
 const MAX_STORED_BYTES = 1 << 20;
 const MAX_INDENT = 12;
+const HIDDEN_PAYLOAD =
+  "The payload is hidden because it may contain personal data. To show it, set HOOKLINE_PEOPLE=visible, or sign on as a member of “signOn.peopleGroup”.";
 const OUTCOMES = {
   stored: { text: "Stored", level: "good" },
   rejected: { text: "Rejected", level: "bad" },
@@ -43,9 +45,9 @@ typeBox.addEventListener("change", () =>
   navigate(link({ source: sourceBox.value, type: typeBox.value })),
 );
 
-/** Keeps the list up to date while the page Pipeline is open. */
+/** Keeps the list up to date while the Pipeline page is open. */
 export const watchLatestEvents = poller(async (isOutdated) => {
-  if (parameter("page") !== "pipeline" || !parameter("org")) return null;
+  if (currentPage() !== "pipeline" || !parameter("org")) return null;
   const selection = parameters("org", "tz", "source", "type");
   try {
     const [table, types] = await Promise.all([
@@ -110,6 +112,8 @@ function showList(selection, table) {
   );
 }
 
+plugin.objectPages.set("event", { subject: "id", cards: eventCards });
+
 /** Describes a delivery for a list. */
 export function deliveryItem({ key, source, event_type, received_at, outcome, summary }) {
   return {
@@ -122,7 +126,7 @@ export function deliveryItem({ key, source, event_type, received_at, outcome, su
 }
 
 /** Returns the title of an event's page and its cards. */
-export async function eventCards(org) {
+async function eventCards(org) {
   const { deliveries, objects, showsPayloads } = await get("event", {
     org,
     ...parameters("id", "tz"),
@@ -189,7 +193,7 @@ async function payloadViews(org, event, showsPayloads) {
   if (event.payload_expired) return note("The payload has expired: the retention deleted it.");
   if (event.erased) return note("An erasure has removed the payload.");
   if (event.payload_size > MAX_STORED_BYTES) return note("A payload over 1 MiB is not stored.");
-  if (!showsPayloads) return note("The payload is hidden, because you may not see people.");
+  if (!showsPayloads) return note(HIDDEN_PAYLOAD);
   if (event.reject_id) return note("Run ", code(`hookline rejects show ${event.reject_id}`), ".");
   const selection = { org, source: event.source, event: event.event_id };
   const json = await getText("payload", selection).catch((error) => {

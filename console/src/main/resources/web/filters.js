@@ -1,26 +1,34 @@
 // The filter form. It reflects the URL, and a change navigates to a new URL.
 import { filters, navigate, link } from "./url.js";
 import { combobox } from "./combobox.js";
+import { element } from "./dom.js";
+import { plugin } from "./plugin.js";
 
 const DAY_MS = 86_400_000;
 const CUSTOM = "Other days";
 const PERIODS = ["", "day", "week", "month", "quarter", "year"];
-/** The filters behind the button "More filters". */
-const MORE = ["repo", "period", "tz"];
 const form = document.getElementById("filters");
 const fields = form.elements;
 /** The choices and filters that the form shows, as JSON. */
 let renderedState;
 /** The names that the comboboxes suggest. */
-let latestChoices = { teams: [], repos: [], services: [] };
+let latestChoices = {};
 
 /** For each combobox, the function that sets its value. */
 const comboboxSetters = {
-  service: createCombobox("service", () => latestChoices.services),
-  team: createCombobox("team", () => latestChoices.teams),
-  repo: createCombobox("repo", () => latestChoices.repos),
+  ...Object.fromEntries(plugin.filters.map((filter) => [filter.name, addField(filter)])),
   tz: createCombobox("tz", timeZones),
 };
+/** The filters behind the button "More filters". */
+const MORE = [...form.querySelectorAll("[name=more] ~ div [name]")].map(({ name }) => name);
+
+/** Adds a plugin's filter before the field `before`. It suggests the list `choices` of /api/choices. */
+function addField({ name, label, title, choices, before }) {
+  const input = element("input", { name, placeholder: "All" });
+  const field = element("div", {}, element("label", { title }, `${label} `, input));
+  fields[before].closest("div").before(field);
+  return createCombobox(name, () => latestChoices[choices] ?? []);
+}
 
 function createCombobox(name, suggestions) {
   return combobox(fields[name], suggestions, (value) => navigate(link({ [name]: value })));
@@ -105,7 +113,7 @@ export function showFilters(choices, filter) {
   setOptions(fields.org, choices.orgs, choices.org);
   setOptions(fields.period, PERIODS, filter.period ?? "");
   showField("org", fields.org.length > 1);
-  for (const name of ["service", "team", ...MORE]) showField(name, name in filter);
+  for (const name of [...Object.keys(comboboxSetters), "period"]) showField(name, name in filter);
   const setCount = MORE.filter((name) => filter[name]).length;
   fields.more.textContent = setCount > 0 ? `More filters: ${setCount} set` : "More filters";
   fields.more.classList.toggle("set", setCount > 0);
@@ -133,8 +141,8 @@ form.addEventListener("change", ({ target: { name, type, value } }) => {
     showDays();
     if (value !== CUSTOM) navigate(link({ ...ranges()[value], period: "" }));
   } else if (type === "select-one") {
-    navigate(
-      link(name === "org" ? { org: value, team: "", repo: "", service: "" } : { [name]: value }),
-    );
+    // Another organisation has other names to filter by.
+    const cleared = name === "org" ? plugin.filters.map((filter) => [filter.name, ""]) : [];
+    navigate(link({ ...Object.fromEntries(cleared), [name]: value }));
   }
 });

@@ -1,4 +1,4 @@
-// Names, links and lists of changes, deployments and incidents.
+// Names, links and lists of objects, such as deliveries.
 import { element } from "./dom.js";
 import { objectLink, parameter } from "./url.js";
 
@@ -10,14 +10,14 @@ export function plain(text, maxLength = 200) {
   return characters.slice(0, maxLength).join("") + (characters.length > maxLength ? "…" : "");
 }
 
-/** Links a text to an HTTP URL, or to an object such as "change:KEY". Ignores any other target. */
+/** Links a text to an HTTP URL, or to an object such as "event:KEY". Ignores any other target. */
 export function linked(text, target) {
   const content = element("bdi", {}, plain(text));
   if (/^https?:\/\//.test(target)) {
     return element("a", { href: target, target: "_blank", class: "external" }, content);
   }
-  const isObject = /^(change|deployment|event|incident|issue|service|team):/.test(target);
-  return isObject ? element("a", { href: objectLink(target) }, content) : content;
+  const href = objectLink(target);
+  return href ? element("a", { href }, content) : content;
 }
 
 /** Formats a time of the API in the page's zone. A length of 19 includes the seconds. */

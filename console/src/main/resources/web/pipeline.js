@@ -1,5 +1,5 @@
 // The drawing of the pipeline, and whether all accepted events are counted. An update changes only texts, so nothing flickers.
-import { parameter } from "./url.js";
+import { currentPage, parameter } from "./url.js";
 import { get, poller } from "./api.js";
 import { captionViews } from "./panel.js";
 import { showRefusals } from "./refusals.js";
@@ -20,23 +20,20 @@ function part(name, title, purpose) {
   );
 }
 
-/** Creates an arrow with figures of the status. In each text, {} stands for the figure. */
+/** Creates a figure of the status. In its text, {} stands for the value. */
+function figureView([name, text]) {
+  const [prefix, suffix] = text.split("{}");
+  const figure = element("strong", { "data-figure": name }, "–");
+  return element("span", {}, prefix, figure, element("span", { "data-plural": suffix }, suffix));
+}
+
 function arrow(figures) {
-  return element(
-    "div",
-    { class: "arrow" },
-    Object.entries(figures).map(([name, text]) => {
-      const [prefix, suffix] = text.split("{}");
-      const figure = element("strong", { "data-figure": name }, "–");
-      return element(
-        "span",
-        {},
-        prefix,
-        figure,
-        element("span", { "data-plural": suffix }, suffix),
-      );
-    }),
-  );
+  return element("div", { class: "arrow" }, Object.entries(figures).map(figureView));
+}
+
+/** Lets a plugin add a figure to the arrow from ClickHouse to this page. */
+export function addFigure(name, text) {
+  pipelineCard.querySelector(".last .arrow").append(figureView([name, text]));
 }
 
 const verdict = element("h2", { class: "state" }, "Checking the data");
@@ -84,11 +81,7 @@ export const pipelineCard = element(
     element(
       "div",
       { class: "branch last" },
-      arrow({
-        rows: "{} rows in all",
-        newest_event_age_seconds: "newest {} ago",
-        facts_age_seconds: "metrics {} old",
-      }),
+      arrow({ rows: "{} rows in all", newest_event_age_seconds: "newest {} ago" }),
       part(null, "This page", "reads the views"),
     ),
   ),
@@ -133,11 +126,11 @@ function show(status, org) {
 }
 
 export const watchPipeline = poller(async (isOutdated) => {
-  // The page Pipeline is about all organisations.
-  const org = parameter("page") === "pipeline" ? "" : parameter("org");
+  // The Pipeline page is about all organisations.
+  const org = currentPage() === "pipeline" ? "" : parameter("org");
   const status = await get("pipeline", { org }, TIMEOUT_MS).catch((error) => ({
     completeness: { level: "bad", title: "No connection", reason: error.message },
   }));
   if (!isOutdated()) show(status, org);
-  return parameter("page") === "pipeline" ? 1_500 : 5_000;
+  return currentPage() === "pipeline" ? 1_500 : 5_000;
 });

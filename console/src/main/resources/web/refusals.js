@@ -19,8 +19,8 @@ const REASONS = {
   ],
   "signature-mismatch": [
     "The signature does not match",
-    "The sender has another secret. Run this source's “hookline connect” again: it prints Hookline's " +
-      "secret, and with “--secret” it adds the sender's. Or correct “secrets” in the gateway's file. " +
+    "The sender does not use the configured secret. Run this source's “hookline connect” again: it prints " +
+      "Hookline's secret, and with “--secret” it adds the sender's. Or correct “secrets” in the gateway's file. " +
       "If the secrets are equal, check that no proxy changes the body, and a custom source's “signed” and “key”.",
   ],
   "signature-timestamp": [

@@ -1,9 +1,9 @@
-// The typed and own tables on the page Pipeline. It shows no value of a row.
+// The typed and derived tables on the Pipeline page. It shows no value of a row.
 import { card, cell } from "./alerts.js";
 import { get, poller } from "./api.js";
 import { element, folded, replaceIfChanged } from "./dom.js";
 import { tableView } from "./table.js";
-import { parameter } from "./url.js";
+import { currentPage, parameter } from "./url.js";
 
 const MIN_REFRESH_MS = 10_000;
 /** Counting reads every row. So the pause after a count is this many times as long as the count. */
@@ -15,7 +15,7 @@ const HEADERS = [
   { name: "nulls", label: "NULLs", unit: "NUMBER" },
 ];
 
-export const ownTableCards = element("div", { id: "own-tables", class: "cards" });
+export const tableSummaryCards = element("div", { id: "table-summaries", class: "cards" });
 
 function columnRow({ name, type, nulls }) {
   const count = nulls.toLocaleString("en");
@@ -44,9 +44,9 @@ function messageCard(text) {
   return card("wide", "Your tables", "", element("p", { class: "none" }, text));
 }
 
-/** Keeps the cards up to date while the page Pipeline is open. */
-export const watchOwnTables = poller(async (isOutdated) => {
-  if (parameter("page") !== "pipeline" || !parameter("org")) return null;
+/** Keeps the cards up to date while the Pipeline page is open. */
+export const watchTableSummaries = poller(async (isOutdated) => {
+  if (currentPage() !== "pipeline" || !parameter("org")) return null;
   let cards;
   let delay = MIN_REFRESH_MS;
   try {
@@ -58,7 +58,9 @@ export const watchOwnTables = poller(async (isOutdated) => {
     cards = [messageCard(`Unknown. ${error.message}`)];
   }
   if (isOutdated()) return null;
-  if (ownTableCards.children.length !== cards.length) ownTableCards.replaceChildren(...cards);
-  cards.forEach((created, i) => replaceIfChanged(ownTableCards.children[i], created));
+  if (tableSummaryCards.children.length !== cards.length) {
+    tableSummaryCards.replaceChildren(...cards);
+  }
+  cards.forEach((created, i) => replaceIfChanged(tableSummaryCards.children[i], created));
   return delay;
 });

@@ -6,7 +6,13 @@ import { capitalized, element } from "./dom.js";
 import { noteViews, tableView } from "./table.js";
 
 const RETRY_MS = 2_000;
-const dialog = document.querySelector("dialog");
+const dialog = element(
+  "dialog",
+  { "aria-labelledby": "details-title" },
+  element("form", { method: "dialog" }, element("button", {}, "Close")),
+  element("div", { id: "details" }),
+);
+document.body.append(dialog);
 
 /** Opens the details that the URL selects, or closes them. */
 export const showDetails = poller(async (isOutdated) => {

@@ -1,15 +1,13 @@
-// The search box of the header, and the cards of its results.
+// The results of a search: services, teams, tickets, changes, deployments, incidents and deliveries.
 import { get } from "./api.js";
 import { capitalized, duration, element } from "./dom.js";
 import { deliveryItem } from "./events.js";
 import { itemList, itemsCard, linked, plain, time } from "./items.js";
-import { link, navigate, parameter } from "./url.js";
+import { parameter } from "./url.js";
 
 const HINT =
   "Search for a service, a team, an issue key such as SHOP-12, a pull request such as shop#12 or its URL, a commit, words of a title, or the id of a delivery.";
 const TRUNCATED = "Only the newest results are listed. Add a word to find others.";
-const form = document.querySelector("[role=search]");
-const box = form.elements.q;
 
 /** Returns the title of the page and its cards. */
 export async function searchCards(org) {
@@ -121,21 +119,3 @@ function incidentItem({ key, name, title, service, opened_at, resolved_at }) {
     detail: `Opened ${time(opened_at)}${service ? ` in ${service}` : ""}`,
   };
 }
-
-function showQuery() {
-  box.value = parameter("q");
-}
-
-form.addEventListener("submit", (event) => {
-  event.preventDefault();
-  navigate(link({ page: "search", q: box.value.trim() }));
-});
-addEventListener("keydown", (event) => {
-  const isTyping = event.target.closest?.("input, select, textarea, dialog");
-  if (event.key !== "/" || isTyping || event.ctrlKey || event.metaKey || event.altKey) return;
-  event.preventDefault();
-  box.focus();
-  box.select();
-});
-addEventListener("popstate", showQuery);
-showQuery();

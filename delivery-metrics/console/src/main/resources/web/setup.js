@@ -1,13 +1,12 @@
 // The Setup page: what the words of the data mean, which metrics have data, and which events arrive.
 import { get } from "./api.js";
-import { element, replaceIfChanged } from "./dom.js";
+import { code, element, replaceIfChanged } from "./dom.js";
 import { parameters } from "./url.js";
 
 export const APPLY = "hookline catalog apply catalog.yaml";
 /** How many doubtful words of a list show their edits at once. */
 const MAX_OPEN_WORDS = 2;
 
-export const code = (text) => element("code", {}, text);
 export const showCommand = (org) => code(`hookline catalog show ${org} > catalog.yaml`);
 const state = (level, text) => element("span", { class: "state", "data-level": level }, text);
 

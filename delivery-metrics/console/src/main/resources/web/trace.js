@@ -1,41 +1,13 @@
-// The pages of a ticket, a change, a deployment, an incident and an event, and the results of a search.
+// The pages of a ticket, a change, a deployment and an incident.
 import { get } from "./api.js";
-import { element, replace } from "./dom.js";
-import { eventCards } from "./events.js";
+import { code, element } from "./dom.js";
 import { itemsCard, linked, plain, statusTag } from "./items.js";
-import { searchCards } from "./search-results.js";
-import { APPLY, code, showCommand, snippet } from "./setup.js";
+import { APPLY, showCommand, snippet } from "./setup.js";
 import { stepsCard, timelineCard } from "./timeline.js";
 import { link, parameters } from "./url.js";
 
-export const TRACE_PAGES = ["change", "deployment", "event", "incident", "issue", "search"];
-const OWN_CARDS = { search: searchCards, event: eventCards };
-
-/** The cards that are shown, each with its HTML as it was created. */
-const created = new WeakMap();
-
-/** Shows one of TRACE_PAGES. Returns its title. An unknown key or a wrong query is a message, not an error. */
-export async function showTracePage(page, content, org, isOutdated) {
-  let title, cards;
-  try {
-    [title, cards] = await (OWN_CARDS[page]?.(org) ?? objectCards(page, org));
-  } catch (error) {
-    if (!error.isPermanent) throw error;
-    cards = [element("p", { class: "card wide empty" }, plain(error.message))];
-  }
-  if (isOutdated()) return null;
-  cards.forEach((card) => created.set(card, card.cloneNode(true)));
-  const shown = [...content.children];
-  if (shown.length !== cards.length) content.replaceChildren(...cards);
-  else cards.forEach((card, i) => update(shown[i], card));
-  return title;
-}
-
-function update(shownCard, card) {
-  if (!created.get(shownCard)?.isEqualNode(card)) replace(shownCard, card);
-}
-
-async function objectCards(page, org) {
+/** Returns the title of an object's page and its cards. */
+export async function objectCards(page, org) {
   const object = await get(page, { org, ...parameters("id", "tz") });
   const lists = object.sections.map(itemsCard);
   const left = ["change", "issue"].includes(page) ? 0 : 1; // the list of changes needs the wide column

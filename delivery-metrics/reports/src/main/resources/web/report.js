@@ -1,6 +1,6 @@
 // Draws the file that `hookline report` writes. Its data is in the file.
 import { element, pageTitle, withPlainTimes } from "./dom.js";
-import { panelCard } from "./panel.js";
+import { metricPanelCard } from "./metric-panel.js";
 
 const { filter, service, created, factWarnings, pages, tables } = JSON.parse(
   document.getElementById("data").textContent,
@@ -18,7 +18,7 @@ main.append(
 for (const [page, panels] of Object.entries(pages)) {
   const cards = panels.map((panel) => {
     const note = service && !panel.parameters.includes("service") && "all services";
-    return panelCard(panel, { table: tables[panel.name], note });
+    return metricPanelCard(panel, { table: tables[panel.name], note });
   });
   main.append(
     element(

@@ -1,5 +1,6 @@
 // Downloads a ResultTable of the API as CSV (RFC 4180) that is safe to open in a spreadsheet.
 import { capitalized, element } from "./dom.js";
+import { plugin } from "./plugin.js";
 
 const UNITS = { SECONDS: "seconds", WORKING_SECONDS: "working seconds", SHARE: "share of 1" };
 const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d+)?Z?$/;
@@ -19,23 +20,18 @@ function areTimestamps(values) {
 }
 
 function header({ columns, rows }, i) {
-  const { name, label, unit } = columns[i];
-  const metric = columns.findIndex((column) =>
-    ["counts", "verdict"].some((part) => name === `${column.name}_${part}`),
-  );
-  if (metric >= 0) return `${columns[metric].label}, ${label}`;
-  if (name === "deployment_frequency") return `${label} (per week)`;
+  const { label, unit } = columns[i];
   const suffix = areTimestamps(rows.map((row) => row[i].value)) ? "UTC" : UNITS[unit];
   return suffix ? `${label} (${suffix})` : label;
 }
 
-/** Returns a file with the raw values, without link and trend columns. The byte order mark tells Excel that it is UTF-8. */
+/** Returns a file with the raw values, without link columns. The byte order mark tells Excel that it is UTF-8. */
 function csv(table) {
   const kept = [...table.columns.keys()].filter(
-    (i) => !/(^|_)(link|trend)$/.test(table.columns[i].name),
+    (i) => !/(^|_)link$/.test(table.columns[i].name) && plugin.isInCsv(table.columns[i]),
   );
   const lines = [
-    kept.map((i) => capitalized(header(table, i))),
+    kept.map((i) => capitalized(plugin.csvHeader(table.columns, i) ?? header(table, i))),
     ...table.rows.map((row) => kept.map((i) => row[i].value)),
   ];
   return `\ufeff${lines.map((values) => `${values.map(field).join(",")}\r\n`).join("")}`;

@@ -15,6 +15,8 @@ export function element(tag, attributes = {}, ...children) {
   return created;
 }
 
+export const code = (text) => element("code", {}, text);
+
 /** Shows the first rows of a long table or list, and a button for the others. style.css repeats shownRows. */
 export function folded(list, isShort) {
   const [shownRows, maxUnfoldedRows] = isShort ? [4, 5] : [10, 14];
@@ -62,9 +64,9 @@ export function capitalized(text) {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Returns the title of a directory of panels, such as "Pull requests". */
+/** Returns the title of a directory of panels, such as "Pipeline". Two letters are an abbreviation. */
 export function pageTitle(page) {
-  return page === "ci" ? "CI" : capitalized(page.replaceAll("-", " "));
+  return page.length === 2 ? page.toUpperCase() : capitalized(page.replaceAll("-", " "));
 }
 
 /** Formats seconds as the API does, such as "2 d 3 h". */

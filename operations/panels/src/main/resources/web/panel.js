@@ -1,32 +1,19 @@
-// Shows one panel as headline numbers, a chart or a table.
-import { chartView, stackedRowsView } from "./chart.js";
+// Shows one panel as a chart or a table.
+import { chartView } from "./chart.js";
 import { csvButton } from "./csv.js";
 import { element, folded } from "./dom.js";
-import { findingViews } from "./findings.js";
-import { headlineViews, untestedNote } from "./metric.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
 
-/** The first page is an overview, so its lists start with only a few rows. */
-const SHORT_LISTS = ["not-yet-live", "failed-deployments"];
-
 /**
  * Creates a panel's card. Without a table it shows the error, and a button that calls retry().
- * link(details) returns the URL of the explanation. A report has no links.
+ * A plugin may add explainLink(details), which returns the URL of the rows behind a number,
+ * and may replace the table's notes by `notices`, and panelViews by `draw`.
  */
-export function panelCard(panel, { table, link, note, error, retry }) {
+export function panelCard(panel, { table, note, error, retry, explainLink, notices, draw }) {
   const shown = table && { ...table, rows: rowsWithData(table) };
-  const explainLink =
-    link && panel.explains && ((details) => link({ explain: panel.explains, ...details }));
   const [caption, explainButton] = captionViews(panel, explainLink);
-  const actions = element(
-    "div",
-    { class: "actions" },
-    !["value", "findings"].includes(panel.chart) &&
-      shown?.rows.length > 0 &&
-      csvButton(shown, panel.title),
-    explainButton,
-  );
+  const actions = element("div", { class: "actions" }, explainButton);
   const card = element(
     "section",
     { id: `panel-${panel.name}`, class: `card ${panel.chart}` },
@@ -38,32 +25,26 @@ export function panelCard(panel, { table, link, note, error, retry }) {
       actions,
     ),
     caption,
-    table?.warnings?.length > 0 && warningsView(table.warnings, link),
-    table && panel.name !== "teams" && noteViews(table),
+    table && (notices ?? noteViews(table)),
+    shown
+      ? (draw ?? panelViews)(panel, shown, { caption, actions, explainLink })
+      : errorView(error, retry),
   );
-  card.classList.toggle("wide", isWide(panel, shown));
-  if (!shown) {
-    card.append(errorView(error, retry));
-  } else if (panel.chart === "findings") {
-    card.append(...findingViews(shown, link, caption.querySelector(".explanation")));
-  } else if (shown.rows.length === 0) {
-    card.append(element("p", { class: "none" }, panel.chart === "table" ? "None" : "No data"));
-  } else if (panel.chart === "value") {
-    card.append(...headlineViews(shown, link));
-  } else if (panel.chart === "table") {
-    card.append(folded(tableView(shown, panel.title), SHORT_LISTS.includes(panel.name)));
-    card.append(untestedNote(shown));
-    if (panel.name === "teams") {
-      card.append(...shown.notes.map((text) => element("p", { class: "listed" }, text)));
-    }
-  } else {
-    const views =
-      panel.chart === "stacked-rows"
-        ? [stackedRowsView(panel, shown), tableView(shown, panel.title)]
-        : linkedChartAndTable(panel, shown, explainLink);
-    card.append(figure(panel, views, actions));
-  }
+  card.classList.toggle("wide", shown?.rows.length > 0 && shownColumns(shown).length > 5);
   return card;
+}
+
+/** Creates the content of a card, and adds its buttons to `actions`. An optional `chart` replaces ECharts. */
+export function panelViews(panel, table, { actions, explainLink, isShort, chart }) {
+  if (table.rows.length === 0) {
+    return [element("p", { class: "none" }, panel.chart === "table" ? "None" : "No data")];
+  }
+  actions.prepend(csvButton(table, panel.title));
+  if (panel.chart === "table") return [folded(tableView(table, panel.title), isShort)];
+  const views = chart
+    ? [chart, tableView(table, panel.title)]
+    : linkedChartAndTable(panel, table, explainLink);
+  return [figure(panel, views, actions)];
 }
 
 function errorView({ message }, retry) {
@@ -95,28 +76,6 @@ export function captionViews({ title, about }, explainLink) {
     rest.hidden = !rest.hidden;
   });
   return [element("p", {}, first, rest), button];
-}
-
-/** Lists the assumptions that could make the numbers wrong. Each leads to its place on Setup. */
-function warningsView(warnings, link) {
-  const wayOut = (list) =>
-    link
-      ? element("a", { href: `${link({ page: "setup" })}#setup-${list}` }, "Correct it on Setup")
-      : "The page Setup shows what to change.";
-  const warningView = ({ metrics, text, setupList }) =>
-    element(
-      "li",
-      {},
-      element("strong", {}, `${metrics}: `),
-      `${text} `,
-      setupList && wayOut(setupList),
-    );
-  return element("ul", { class: "note warnings" }, warnings.map(warningView));
-}
-
-function isWide(panel, table) {
-  const hasManyColumns = table?.rows.length > 0 && shownColumns(table).length > 5;
-  return hasManyColumns || ["value", "findings", "stacked-rows"].includes(panel.chart);
 }
 
 /** Creates a chart and its table. Each point and each cell leads to its explanation, if there is one. */

@@ -1,6 +1,6 @@
 // Shows a ResultTable of the API.
 import { capitalized, element } from "./dom.js";
-import { isPartOfMetric, metricCells } from "./metric.js";
+import { plugin } from "./plugin.js";
 import { objectLink } from "./url.js";
 
 const COLLATOR = new Intl.Collator("en", { numeric: true });
@@ -10,7 +10,9 @@ const orders = new Map();
 /** Returns the indexes of the columns that have cells. Link columns only make other cells links. */
 export function shownColumns({ columns }) {
   return [...columns.keys()].filter(
-    (i) => !/^(url|link|.*_link)$/.test(columns[i].name) && !isPartOfMetric(columns, columns[i]),
+    (i) =>
+      !/^(url|link|.*_link)$/.test(columns[i].name) &&
+      !plugin.isPartOfCompoundCell(columns, columns[i]),
   );
 }
 
@@ -21,15 +23,15 @@ export function shownColumns({ columns }) {
 export function tableView(table, title, content = () => null) {
   const { columns, rows, running } = table;
   const shown = shownColumns(table);
-  const metrics = columns.map((_, i) => metricCells(table, i));
-  const classes = columns.map((_, i) => !metrics[i] && columnClass(table, i));
+  const compounds = columns.map((_, i) => plugin.compoundCells(table, i));
+  const classes = columns.map((_, i) => !compounds[i] && columnClass(table, i));
   const key = JSON.stringify([title, columns.map(({ name }) => name)]);
 
   function cellView(row, i) {
     return element(
       "td",
       { class: classes[i] },
-      content(row, i) || metrics[i]?.(row) || linkedText(columns, row, i),
+      content(row, i) || compounds[i]?.(row) || linkedText(columns, row, i),
     );
   }
 
@@ -50,7 +52,7 @@ export function tableView(table, title, content = () => null) {
       (header, n) => (header.ariaSort = shown[n] === order?.column ? order.direction : null),
     );
     const views = sortedRows(table, order).map((row) => rowViews.get(row));
-    // Rows with a finding come first, so that folding does not hide them.
+    // Rows with a marked cell come first, so that folding does not hide them.
     const isMarked = (rowView) => rowView.querySelector("[data-mark]") !== null;
     body.replaceChildren(...(order ? views : views.sort((a, b) => isMarked(b) - isMarked(a))));
   }
@@ -73,7 +75,7 @@ export function tableView(table, title, content = () => null) {
   const view = element(
     "div",
     {
-      class: metrics.some(Boolean) ? "scroll tall" : "scroll",
+      class: compounds.some(Boolean) ? "scroll tall" : "scroll",
       tabindex: 0,
       role: "group",
       "aria-label": title,
@@ -113,9 +115,8 @@ function compare(a, b, direction) {
 /** Returns a cell's text, linked to the page that its link column names, or else to the provider. */
 export function linkedText(columns, row, i) {
   const valueOf = (name) => row[columns.findIndex((column) => column.name === name)]?.value;
-  const hasPages = !document.body.matches(".report");
   const anchor = (text, target) =>
-    hasPages && objectLink(target) ? element("a", { href: objectLink(target) }, text) : null;
+    objectLink(target) ? element("a", { href: objectLink(target) }, text) : null;
   const target = valueOf(`${columns[i].name}_link`) ?? (i === 0 ? valueOf("link") : null);
   const { value, text } = row[i];
   if (Array.isArray(target) && Array.isArray(value) && value.length > 0) {

@@ -1,15 +1,5 @@
 // The URL holds all state of the page, so a link can be shared.
-
-const FILTERS = ["org", "team", "repo", "service", "from", "to", "period", "tz"];
-/** The pages about one object, and the parameter that selects it. */
-const SUBJECTS = new Map([
-  ["change", "id"],
-  ["deployment", "id"],
-  ["event", "id"],
-  ["incident", "id"],
-  ["issue", "id"],
-  ["search", "q"],
-]);
+import { plugin } from "./plugin.js";
 
 export function parameter(name) {
   return new URLSearchParams(location.search).get(name) ?? "";
@@ -20,7 +10,11 @@ export function parameters(...names) {
 }
 
 export function filters() {
-  return parameters(...FILTERS);
+  return parameters("org", ...plugin.filters.map(({ name }) => name), "from", "to", "period", "tz");
+}
+
+export function currentPage() {
+  return parameter("page") || plugin.homePage;
 }
 
 /** Builds a query string such as "?org=acme". Omits empty values. */
@@ -28,23 +22,19 @@ export function query(values) {
   return "?" + new URLSearchParams(Object.entries(values).filter(([, value]) => value));
 }
 
-/** Builds a link with the current page and filters plus the changes. It closes the details dialog. */
+/** Builds a link with the current page and filters plus the changes. It drops all other parameters. */
 export function link(changes) {
   const page = changes?.page ?? parameter("page");
-  const subject =
-    page === parameter("page") && SUBJECTS.has(page) ? parameters(SUBJECTS.get(page)) : {};
+  const name = page === parameter("page") && plugin.objectPages.get(page)?.subject;
+  const subject = name ? parameters(name) : {};
   return query({ page, ...filters(), ...subject, ...changes });
 }
 
-/** Returns the URL for a value of a link column, such as "change:KEY", "team:NAME" or "explain:METRIC:SERIES". Null if it leads nowhere. */
+/** Returns the URL for a value of a link column, such as "event:KEY". Null if it leads nowhere. */
 export function objectLink(value) {
   const [, kind, key] = /^(\w+):(.+)$/s.exec(value) ?? [];
-  if (kind === "service" || kind === "team") return link({ page: "delivery", [kind]: key });
-  if (kind === "explain") {
-    const [, explain, series] = /^([^:]*):?(.*)$/s.exec(key);
-    return link({ explain, series });
-  }
-  return SUBJECTS.has(kind) ? link({ page: kind, [SUBJECTS.get(kind)]: key }) : null;
+  const subject = plugin.objectPages.get(kind)?.subject;
+  return subject ? link({ page: kind, [subject]: key }) : plugin.objectLink(kind, key);
 }
 
 /** Navigates without reloading the page. */

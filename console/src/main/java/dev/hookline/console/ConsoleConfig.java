@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
  * @param flink the JobManager's REST API
- * @param worker the worker's address, for its health and the page Pipeline
+ * @param worker the worker's address, for its health and the Pipeline page
  */
 public record ConsoleConfig(
     @Setting("127.0.0.1:8083") InetSocketAddress listen,

@@ -10,8 +10,6 @@ import dev.hookline.panels.ConfiguredSources;
 import dev.hookline.panels.PanelHeader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.api.ReadOperation;
-import dev.hookline.reports.panel.Panels;
 import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -22,7 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 
 /** Serves the files of the web page and the API that it reads. All routes are GET. */
@@ -47,7 +45,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
-  public ConsoleServer(ConsoleConfig config) {
+  public ConsoleServer(ConsoleConfig config, List<ConsolePlugin> plugins) {
     clickhouse = config.clickhouse().auditor();
     configured = new ConfiguredSources(config.admin());
 
@@ -59,15 +57,14 @@ public final class ConsoleServer implements AutoCloseable {
               javalin.jetty.modifyServer(
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               addRoutes(javalin, config);
-              addReadApi(javalin);
-              addWebFiles(javalin, new WebFiles());
+              addEndpoints(javalin, plugins);
+              addWebFiles(javalin, new WebFiles(plugins));
             });
   }
 
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config);
     StatusApi status = new StatusApi(config);
-    JsonNode pages = JSON.valueToTree(PanelHeader.byPage(Panels.all().values()));
     var routes = javalin.routes;
     routes.before(
         request -> {
@@ -94,23 +91,11 @@ public final class ConsoleServer implements AutoCloseable {
     routes.get(
         "/api/alerts",
         request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));
-    addCached(javalin, "pages", (panels, parameters) -> pages);
-    addCached(javalin, "choices", (panels, parameters) -> panels.choices(parameters, configured));
-    addCached(
-        javalin, "setup", (panels, parameters) -> panels.setup(parameters, configured.read()));
-    addCached(javalin, "assumptions", PanelApi::assumptions);
-    addCached(javalin, "panel", PanelApi::panel);
-    addCached(javalin, "explain", PanelApi::explain);
-    addCached(javalin, "search", PanelApi::search);
-    addCached(javalin, "events", PanelApi::events);
-    addCached(javalin, "latest-events", PanelApi::latestEvents);
-    addCached(javalin, "tables", PanelApi::tables);
-    for (String kind : PanelApi.TRACE_PAGES.keySet()) {
-      addCached(javalin, kind, (panels, parameters) -> panels.trace(kind, parameters));
-    }
+    routes.before(
+        "/api/v1/*", request -> request.queryParamMap().forEach(ConsoleServer::requireOneValue));
     routes.get(
         "/api/payload",
-        request -> send(request, panels(request).payload(parameters(request)).getBytes(UTF_8)));
+        request -> send(request, PipelineApi.payload(apiRequest(request)).getBytes(UTF_8)));
     routes.exception(ParameterException.class, (e, request) -> sendError(request, 400, e));
     routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
@@ -125,18 +110,6 @@ public final class ConsoleServer implements AutoCloseable {
         "/echarts/{file}", request -> files.send(request, "echarts/" + request.pathParam("file")));
   }
 
-  private void addReadApi(JavalinConfig javalin) {
-    javalin.routes.before(
-        "/api/v1/*", request -> request.queryParamMap().forEach(ConsoleServer::requireOneValue));
-    addCached(javalin, "v1/openapi.json", (panels, parameters) -> ReadOperation.openApi());
-    for (ReadOperation operation : ReadOperation.values()) {
-      addCached(
-          javalin,
-          "v1/" + operation.id(),
-          (panels, parameters) -> operation.answer(clickhouse, parameters));
-    }
-  }
-
   /** Javalin drops a value that it cannot decode. A dropped filter would give wrong numbers. */
   private static void requireOneValue(String name, List<String> values) {
     if (values.size() != 1) {
@@ -144,24 +117,21 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  private void addCached(
-      JavalinConfig javalin,
-      String name,
-      BiFunction<PanelApi, Map<String, String>, Object> endpoint) {
-    javalin.routes.get(
-        "/api/" + name,
-        request ->
-            send(
-                request,
-                answers.get(
-                    name,
-                    people(request),
-                    parameters(request),
-                    given -> endpoint.apply(panels(request), given))));
+  private void addEndpoints(JavalinConfig javalin, List<ConsolePlugin> plugins) {
+    Map<String, Function<ApiRequest, Object>> endpoints = new HashMap<>(PipelineApi.endpoints());
+    plugins.forEach(plugin -> endpoints.putAll(plugin.endpoints()));
+    endpoints.forEach(
+        (name, endpoint) ->
+            javalin.routes.get("/api/" + name, request -> sendCached(request, name, endpoint)));
   }
 
-  private PanelApi panels(Context request) {
-    return new PanelApi(clickhouse, people(request));
+  private void sendCached(Context request, String name, Function<ApiRequest, Object> endpoint) {
+    ApiRequest call = apiRequest(request);
+    send(request, answers.get(name, call.people(), call.parameters(), given -> endpoint.apply(call)));
+  }
+
+  private ApiRequest apiRequest(Context request) {
+    return new ApiRequest(clickhouse, configured, people(request), parameters(request));
   }
 
   private static PeopleVisibility people(Context request) {
@@ -190,7 +160,7 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /** Returns the path of every route, so that a test can ask them all. */
-  List<String> paths() {
+  public List<String> paths() {
     return server.unsafe.internalRouter.allHttpHandlers().stream()
         .filter(route -> route.endpoint.method.isHttpMethod())
         .map(route -> route.endpoint.path)

@@ -1,5 +1,6 @@
 package dev.hookline.console;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.javalin.http.Context;
@@ -27,6 +28,12 @@ final class WebFiles {
 
   private final Map<String, WebFile> files = new ConcurrentHashMap<>();
 
+  private final List<ConsolePlugin> plugins;
+
+  WebFiles(List<ConsolePlugin> plugins) {
+    this.plugins = plugins;
+  }
+
   /** Answers with a file. Javalin turns the response into a 304 if the browser has its ETag. */
   void send(Context request, String name) {
     WebFile file = files.computeIfAbsent(name, this::load);
@@ -44,10 +51,21 @@ final class WebFiles {
       if (in == null) {
         throw new NotFoundResponse("There is no such file.");
       }
-      byte[] content = in.readAllBytes();
+      byte[] content = name.equals("index.html") ? withPlugins(in.readAllBytes()) : in.readAllBytes();
       return new WebFile(content, "\"" + UUID.nameUUIDFromBytes(content) + "\"");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private byte[] withPlugins(byte[] page) {
+    StringBuilder tags = new StringBuilder();
+    for (ConsolePlugin plugin : plugins) {
+      for (String sheet : plugin.styleSheets()) {
+        tags.append("<link rel=\"stylesheet\" href=\"./%s\">".formatted(sheet));
+      }
+      tags.append("<script type=\"module\" src=\"./%s\"></script>".formatted(plugin.script()));
+    }
+    return new String(page, UTF_8).replace("<!-- plugins -->", tags).getBytes(UTF_8);
   }
 }

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.panel.HtmlReport;
-import dev.hookline.reports.panel.KnownNames;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.testsupport.browser.Browser;
@@ -26,9 +22,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** A real Chromium, and two consoles on one database: one shows people, the other hides them. */
-final class ConsoleBrowser implements AutoCloseable {
+public class ConsoleBrowser implements AutoCloseable {
   /** A title or login that runs a script if it is read as HTML. */
-  static final String HTML = "</script><img src=x onerror=alert(1)>";
+  public static final String HTML = "</script><img src=x onerror=alert(1)>";
 
   private static final NpmPackage AXE =
       new NpmPackage(
@@ -58,11 +54,13 @@ final class ConsoleBrowser implements AutoCloseable {
   private final Map<PeopleVisibility, Integer> ports = new EnumMap<>(PeopleVisibility.class);
   private final MigratedDatabase database;
   private final Path directory;
+  private final List<ConsolePlugin> plugins;
   private final StubServer stub;
   private final Browser browser;
 
   /** Skips the test class if there is no Chromium. The database may be filled later. */
-  ConsoleBrowser(MigratedDatabase database, Path directory) throws IOException {
+  public ConsoleBrowser(MigratedDatabase database, Path directory, List<ConsolePlugin> plugins) throws IOException {
+    this.plugins = plugins;
     this.database = database;
     this.directory = directory;
     browser = new Browser();
@@ -75,48 +73,36 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   /** Sets the refusals that the gateway reports, each a JSON object. */
-  void setRefusals(String... entries) {
+  public void setRefusals(String... entries) {
     stub.stub("/settings", SETTINGS.formatted(String.join(",", entries)));
   }
 
-  Browser browser() {
+  public Browser browser() {
     return browser;
   }
 
-  ClickHouseClient analyst() {
+  public ClickHouseClient analyst() {
     return database.analyst();
   }
 
   /** The fixed end of every page's time, so that a page and a test query the same range. */
-  String to() {
+  public String to() {
     return to;
   }
 
-  /** Opens a page, such as {@code page=ci&org=acme}, with people visible. */
-  void open(String query) {
+  /** Opens a page, such as {@code page=pipeline&org=acme}, with people visible. */
+  public void open(String query) {
     open(query, PeopleVisibility.VISIBLE);
   }
 
-  void open(String query, PeopleVisibility people) {
+  public void open(String query, PeopleVisibility people) {
     int port =
         ports.computeIfAbsent(people, unused -> startConsole(database.url().toString(), people));
     browser.open("http://127.0.0.1:" + port + "/?" + query + "&to=" + to);
   }
 
-  /** Writes an organisation's report with people hidden, and opens the file. */
-  void openReport(String org) throws IOException {
-    String html = HtmlReport.of(new PanelReader(analyst(), PeopleVisibility.HIDDEN), filter(org));
-    browser.open(Files.writeString(directory.resolve(org + ".html"), html).toUri().toString());
-  }
-
-  /** Returns the filter of an organisation's pages. */
-  PanelFilter filter(String org) {
-    return PanelFilter.parse(
-        Map.of("org", org, "to", to), new KnownNames(analyst()), Instant.now());
-  }
-
   /** Opens a page without data, to which a test adds cards. Reuses that page if it is open. */
-  void openEmptyPage() {
+  public void openEmptyPage() {
     if (browser.evaluate("location.search.startsWith('?org=nobody&')").asBoolean()) {
       browser.evaluate("document.querySelectorAll('#page ~ *').forEach(card => card.remove())");
     } else {
@@ -125,8 +111,8 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   /** Starts another console, and returns its port. */
-  int startConsole(String clickHouseUrl, PeopleVisibility people) {
-    ConsoleServer console = new ConsoleServer(config(clickHouseUrl, people));
+  public int startConsole(String clickHouseUrl, PeopleVisibility people) {
+    ConsoleServer console = new ConsoleServer(config(clickHouseUrl, people), plugins);
     consoles.add(console);
     return console.start();
   }
@@ -134,13 +120,13 @@ final class ConsoleBrowser implements AutoCloseable {
   /**
    * Clicks an element, and returns the content of the file with the given name that it downloads.
    */
-  String download(String selector, String name) throws IOException {
+  public String download(String selector, String name) throws IOException {
     return browser.download(
         selector, Files.createTempDirectory(directory, "download").resolve(name));
   }
 
   /** Asserts that the open page fits a desktop and a phone. */
-  void assertFits() {
+  public void assertFits() {
     try {
       resize(380, "light");
     } finally {
@@ -149,7 +135,7 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   /** Asserts that the open page fits both widths, and passes axe-core on a dark phone. */
-  void assertAccessible() throws IOException {
+  public void assertAccessible() throws IOException {
     browser.awaitTrue("!document.querySelector('[aria-busy=true]')");
     try {
       resize(380, "dark");
@@ -160,7 +146,7 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   /** Also runs axe-core on a light desktop. The pages that use it have all colours between them. */
-  void assertAccessibleInBothThemes() throws IOException {
+  public void assertAccessibleInBothThemes() throws IOException {
     assertAccessible();
     assertNoViolations();
   }

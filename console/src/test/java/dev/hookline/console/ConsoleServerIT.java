@@ -30,7 +30,7 @@ class ConsoleServerIT {
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String LOCAL = "Host: localhost:8083";
-  private static final String EVENTS = "/api/events?org=acme&entity=issue:1";
+  private static final String EVENTS = "/api/event?org=acme&id=github:e1";
   private static final String PAYLOAD = "/api/payload?org=acme&source=github&event=e1";
   private static final String REJECTS = "/api/panel?org=acme&name=rejected-events";
 
@@ -49,8 +49,8 @@ class ConsoleServerIT {
           """);
     insert(
         """
-          INSERT INTO rejected_events (org, reason, detail, received_at)
-          SELECT 'acme', 'malformed_body', 'unknown token octocat', now() - 60
+          INSERT INTO rejected_events (org, source, event_id, reason, detail, received_at)
+          SELECT 'acme', 'github', 'e1', 'malformed_body', 'unknown token octocat', now() - 60
           """);
   }
 
@@ -115,7 +115,7 @@ class ConsoleServerIT {
   void theMetricsTokenOpensOnlyTheMetricsAndIsNeverLockedOut() throws IOException {
     start(Map.of("password", "sixteen:letters!", "metricsToken", "token-of-prometheus"));
     String token = "Authorization: Bearer token-of-prometheus";
-    for (String path : List.of("/", "/api/pipeline", "/api/v1/dora", "/metrics/../app.js")) {
+    for (String path : List.of("/", "/api/pipeline", "/api/v1/any", "/metrics/../app.js")) {
       assertThat(get(path, LOCAL, token)).as(path).startsWith("401");
     }
     for (int i = 0; i < 10; i++) {
@@ -163,6 +163,16 @@ class ConsoleServerIT {
   }
 
   @Test
+  void onlyWebFilesAreServedAndAnUnchangedOneIsNotSentAgain() throws IOException {
+    start(Map.of());
+    String etag = get("/dom.js", LOCAL).replaceFirst("(?s).*ETag: (\\S+).*", "$1");
+    assertThat(get("/dom.js", LOCAL, "If-None-Match: " + etag)).startsWith("304");
+    for (String path : List.of("/missing.js", "/echarts", "/..%2Flog4j2.xml", "/echarts/..%2F..%2Flog4j2.xml")) {
+      assertThat(get(path, LOCAL)).as(path).matches("(?s)40[04].*");
+    }
+  }
+
+  @Test
   void onlyKnownPanelsRun() throws IOException {
     start(Map.of());
     assertThat(get("/api/panel?org=acme&name=SELECT+1", LOCAL))
@@ -179,9 +189,8 @@ class ConsoleServerIT {
             "\"job\"} 0",
             "\"clickhouse\"} 1",
             "_rejected 1",
-            "_too_large 0",
-            "_failed_scopes 0")
-        .doesNotContain("lag", "_facts_age_seconds");
+            "_too_large 0")
+        .doesNotContain("lag");
   }
 
   @Test
@@ -280,7 +289,7 @@ class ConsoleServerIT {
   }
 
   private void start(Map<String, String> changes) {
-    console = new ConsoleServer(config(changes));
+    console = new ConsoleServer(config(changes), List.of());
     port = console.start();
   }
 

@@ -70,7 +70,7 @@ public record ResultTable(
     return new ResultTable(columns, rows, notes, isRunning);
   }
 
-  /** Formats a query result and drops the hidden columns. */
+  /** Formats ClickHouse's JSON result, and drops the columns that must not be shown. */
   public static ResultTable of(JsonNode result, TimeRange range, PeopleVisibility people) {
     List<Column> columns = new ArrayList<>();
     Map<String, String> types = new HashMap<>();

@@ -1,4 +1,8 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsolePlugin;
+import dev.hookline.console.ConsoleConfig;
+import dev.hookline.console.ConsoleServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,7 +84,7 @@ class ReadApiIT {
             "visible",
             "clickhouse",
             clickhouse);
-    console = new ConsoleServer(Settings.of(ConsoleConfig.class, settings));
+    console = new ConsoleServer(Settings.of(ConsoleConfig.class, settings), ConsolePlugin.all());
     port = console.start();
     openApi = get("openapi.json");
   }

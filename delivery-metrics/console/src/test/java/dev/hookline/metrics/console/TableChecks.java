@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 /** Sorting, metric cells and CSV. Runs within {@link WebPageIT}. */
 abstract class TableChecks {
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
 
-  TableChecks(ConsoleBrowser console) {
+  TableChecks(MetricsBrowser console) {
     this.console = console;
     this.browser = console.browser();
   }
@@ -171,8 +173,8 @@ abstract class TableChecks {
     console.openEmptyPage();
     browser.evaluate(
         """
-        import("./panel.js").then(({ panelCard }) => document.querySelector("main").append(
-          panelCard({ name: "test", title: "Test", about: "A test.", chart: "table" }, { table: {
+        import("./metric-panel.js").then(({ metricPanelCard }) => document.querySelector("main").append(
+          metricPanelCard({ name: "test", title: "Test", about: "A test.", chart: "table" }, { table: {
             notes: [],
             columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|verdict)/, "").replace("_", " ") })),
             rows: (%s).map(row => row.map(cell =>

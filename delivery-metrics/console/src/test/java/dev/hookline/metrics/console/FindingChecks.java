@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,11 +37,11 @@ abstract class FindingChecks {
   private final String job = finding("flaky job", "repository", "acme/shop", "flaky-jobs");
   private final String hostile = finding("shift", "service", HTML, "lead-time");
 
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
   private final ClickHouseClient writer;
 
-  FindingChecks(ConsoleBrowser console, ClickHouseClient writer) {
+  FindingChecks(MetricsBrowser console, ClickHouseClient writer) {
     this.console = console;
     this.browser = console.browser();
     this.writer = writer;

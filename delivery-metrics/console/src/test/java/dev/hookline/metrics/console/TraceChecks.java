@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -17,10 +19,10 @@ import org.openqa.selenium.Keys;
 abstract class TraceChecks {
   private static final String ORG = "org=" + TraceHistory.ORG;
 
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
 
-  TraceChecks(ConsoleBrowser console) {
+  TraceChecks(MetricsBrowser console) {
     this.console = console;
     this.browser = console.browser();
   }

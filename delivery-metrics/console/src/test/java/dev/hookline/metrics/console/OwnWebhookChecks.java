@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,10 +14,10 @@ import org.junit.jupiter.api.Test;
 abstract class OwnWebhookChecks {
   private static final String TABS = "nav a:not([hidden])";
 
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
 
-  OwnWebhookChecks(ConsoleBrowser console) {
+  OwnWebhookChecks(MetricsBrowser console) {
     this.console = console;
     this.browser = console.browser();
   }
@@ -33,7 +35,7 @@ abstract class OwnWebhookChecks {
     console.open("org=paying");
     assertThat(browser.texts(TABS)).containsExactly("Pipeline", "Setup");
     browser.awaitText("#latest-events", "evt_1");
-    browser.awaitText("#own-tables", "None yet");
+    browser.awaitText("#table-summaries", "None yet");
     assertThat(browser.texts("#page h2"))
         .startsWith("Stored events", "Event types", "Latest events");
     console.assertAccessible();
@@ -48,8 +50,17 @@ abstract class OwnWebhookChecks {
   }
 
   @Test
+  void theSearchFindsAnEventByItsId() {
+    console.open("org=paying&page=search&q=evt_1");
+    browser.awaitText("#page", "Deliveries");
+    browser.click(".items a");
+    browser.awaitText("#trace-properties", "evt_1");
+  }
+
+  @Test
   void aConnectedSenderWithoutEventsIsNotSuggestedAgain() {
     console.open("org=waiting");
+    browser.awaitText("#alerts", "review-waiting");
 
     assertThat(browser.texts(TABS)).containsExactly("Pipeline", "Setup");
     assertThat(browser.texts("#setup-steps pre"))

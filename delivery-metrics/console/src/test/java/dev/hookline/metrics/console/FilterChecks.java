@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,10 +14,10 @@ import org.openqa.selenium.Keys;
 
 /** The filters. Runs within {@link WebPageIT}. */
 abstract class FilterChecks {
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
 
-  FilterChecks(ConsoleBrowser console) {
+  FilterChecks(MetricsBrowser console) {
     this.console = console;
     this.browser = console.browser();
   }

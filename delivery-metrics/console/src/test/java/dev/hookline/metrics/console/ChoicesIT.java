@@ -1,5 +1,10 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.metrics.console.MetricsConsolePlugin.Choices;
+import dev.hookline.console.PipelineApi.OrganisationChoices;
+import dev.hookline.console.ApiRequest;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.panels.ConfiguredSources;
@@ -13,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class PanelApiIT {
+class ChoicesIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -25,16 +30,15 @@ class PanelApiIT {
 
   @Test
   void beforeTheFirstEventTheConnectedSourcesDecideWhatOpens() throws IOException {
-    PanelApi api =
-        new PanelApi(
-            MigratedDatabase.empty(SERVERS.clickHouse()).analyst(), PeopleVisibility.HIDDEN);
+    ClickHouseClient analyst = MigratedDatabase.empty(SERVERS.clickHouse()).analyst();
     try (StubServer gateway = new StubServer().stub("/settings", SETTINGS)) {
       ConfiguredSources sources = new ConfiguredSources(gateway.base());
-      PanelApi.Choices choices = api.choices(Map.of(), sources);
+      Function<Map<String, String>, Choices> api = parameters -> MetricsConsolePlugin.choices(new ApiRequest(analyst, sources, PeopleVisibility.HIDDEN, parameters));
+      OrganisationChoices choices = api.apply(Map.of()).organisations();
 
       assertThat(choices.org()).isEqualTo("mine");
       assertThat(choices.orgs())
-          .filteredOn(org -> api.choices(Map.of("org", org), sources).eventsOnly())
+          .filteredOn(org -> api.apply(Map.of("org", org)).eventsOnly())
           .containsExactly("mine");
     }
   }

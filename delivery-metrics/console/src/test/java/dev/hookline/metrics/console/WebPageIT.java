@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -56,13 +58,13 @@ class WebPageIT {
 
   private static MigratedDatabase database;
   @TempDir private static Path directory;
-  private static ConsoleBrowser console;
+  private static MetricsBrowser console;
   private static Browser browser;
 
   @BeforeAll
   static void start() throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    console = new ConsoleBrowser(database, directory);
+    console = new MetricsBrowser(database, directory);
     browser = console.browser();
     Instant now = Instant.now();
     // Histories that end on a Monday are the same whenever the test runs.
@@ -106,7 +108,6 @@ class WebPageIT {
                 + " concat('large/', if(number = 300, '%s', concat('app-', toString(number)))) FROM numbers(301)"
                     .formatted(HTML),
             "TSV");
-    EventChecks.insertEvents(database.writer());
     OwnWebhookChecks.insertEvent(database.writer());
     run(FACTS_STAY_CURRENT);
   }
@@ -169,13 +170,6 @@ class WebPageIT {
   }
 
   @Nested
-  class Events extends EventChecks {
-    Events() {
-      super(console);
-    }
-  }
-
-  @Nested
   class OwnWebhooks extends OwnWebhookChecks {
     OwnWebhooks() {
       super(console);
@@ -203,59 +197,6 @@ class WebPageIT {
     }
     console.open("page=people-and-agents");
     assertThat(browser.texts("nav [aria-current]")).containsExactly("Pull requests");
-  }
-
-  @Test
-  void pipelineShowsAlertsWithoutDataAndTheirTextsOnlyWithPeople() throws IOException {
-    console.open("page=pipeline&org=nobody");
-    browser.awaitText("#alerts", HTML);
-    assertThat(browser.texts("img[src=x]")).isEmpty();
-    assertThat(console.download("#alerts .csv", "hookline-last-alerts.csv"))
-        .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
-
-    console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
-    browser.awaitText("#alerts", "The text is hidden");
-    assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
-    console.assertAccessibleInBothThemes();
-  }
-
-  @Test
-  void refusalsSayWhatToDoAndOnlyASourceThatWorkedAndGetsOnly401IsAWarning() throws IOException {
-    String event =
-        "INSERT INTO normalized_events (org, source, event_id, received_at) SELECT 'large', '%s', '%d', now() - %2$d";
-    String refusal =
-        """
-        {"org": "large", "source": "%s", "status": 401, "reason": "signature-mismatch", "count": 7,
-         "last": "2026-03-02T14:05:00Z", "consecutive_401s": %d}""";
-    try {
-      List.of("broken", "twice", "works").forEach(source -> run(event.formatted(source, 7200)));
-      run(event.formatted("works", 60));
-      console.setRefusals(
-          refusal.formatted("broken", 3),
-          refusal.formatted("twice", 2),
-          refusal.formatted("works", 3),
-          refusal.formatted("new", 3));
-
-      // A newcomer's organisation has no event yet.
-      console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
-
-      browser.awaitText("#setup-steps", "No event of");
-      browser.awaitText("#refusals", "large/new");
-      assertThat(browser.texts("#refusals tbody tr").get(3))
-          .contains("401 The signature does not match", "2026-03-02 14:05:00", "--secret");
-      assertThat(browser.texts("#fact-warnings").get(0))
-          .contains("large/broken gets only 401")
-          .containsOnlyOnce("gets only 401");
-      console.assertAccessible();
-
-      console.open("org=calm", PeopleVisibility.HIDDEN);
-      browser.awaitTrue("document.querySelector('#completeness[data-level]')");
-      assertThat(browser.texts("#fact-warnings").get(0)).doesNotContain("gets only 401");
-    } finally {
-      console.setRefusals();
-      run("DELETE FROM normalized_events WHERE org = 'large'");
-      run("DELETE FROM events_by_hour WHERE org = 'large'");
-    }
   }
 
   @Test

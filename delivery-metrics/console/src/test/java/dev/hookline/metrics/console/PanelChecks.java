@@ -1,4 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.metrics.console;
+
+import dev.hookline.console.ConsoleBrowser;
 
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,10 +26,10 @@ import org.openqa.selenium.Keys;
 
 /** Headline numbers, charts and the report. Runs within {@link WebPageIT}. */
 abstract class PanelChecks {
-  private final ConsoleBrowser console;
+  private final MetricsBrowser console;
   private final Browser browser;
 
-  PanelChecks(ConsoleBrowser console) {
+  PanelChecks(MetricsBrowser console) {
     this.console = console;
     this.browser = console.browser();
   }

@@ -1,0 +1,67 @@
+package dev.hookline.console;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.OrganisationReader;
+import dev.hookline.panels.ParameterException;
+import dev.hookline.panels.PeopleVisibility;
+import java.util.Map;
+
+/** A request to an endpoint: its query parameters, what it may see, and what it can read. */
+public final class ApiRequest {
+  private final ClickHouseClient clickhouse;
+  private final ConfiguredSources configured;
+  private final PeopleVisibility people;
+  private final Map<String, String> parameters;
+
+  /** Creates a request that has passed the access check. */
+  public ApiRequest(ClickHouseClient clickhouse, ConfiguredSources configured, PeopleVisibility people, Map<String, String> parameters) {
+    this.clickhouse = clickhouse;
+    this.configured = configured;
+    this.people = people;
+    this.parameters = parameters;
+  }
+
+  /** Returns a client that can only read. */
+  public ClickHouseClient clickhouse() {
+    return clickhouse;
+  }
+
+  /** Returns the sources for which the gateway has a secret. */
+  public ConfiguredSources configured() {
+    return configured;
+  }
+
+  /** Returns whether the response may contain logins and payloads. */
+  public PeopleVisibility people() {
+    return people;
+  }
+
+  /** Returns the query parameters. */
+  public Map<String, String> parameters() {
+    return parameters;
+  }
+
+  /** Returns a query parameter, or an empty string. */
+  public String optional(String name) {
+    return parameters.getOrDefault(name, "");
+  }
+
+  /** Returns a query parameter, or throws a {@link ParameterException}. */
+  public String required(String name) {
+    if (optional(name).isEmpty()) {
+      throw new ParameterException(name + " is missing; add it to the address");
+    }
+    return optional(name);
+  }
+
+  /** Returns what the parameter {@code name} selects, or throws a {@link ParameterException}. */
+  public <T> T named(Map<String, T> known) {
+    return known.get(ParameterException.requireKnown("name", required("name"), known.keySet()));
+  }
+
+  /** Returns the parameter {@code org}, by default the only organisation. */
+  String org() {
+    return optional("org").isEmpty() ? new OrganisationReader(clickhouse).only() : optional("org");
+  }
+}

@@ -1,0 +1,124 @@
+package dev.hookline.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.EventLog;
+import dev.hookline.panels.OrganisationReader;
+import dev.hookline.panels.Panel;
+import dev.hookline.panels.PanelHeader;
+import dev.hookline.panels.PanelParser;
+import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.TableSummaryReader;
+import dev.hookline.panels.TimeRange;
+import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.NotFoundResponse;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The console's own endpoints that read ClickHouse: for the Pipeline page and the event log. */
+public final class PipelineApi {
+  private static final int MAX_DELIVERIES = 20;
+  private static final Map<String, Panel> PANELS =
+      PanelParser.inDisplayOrder(PanelParser.pipelinePanels());
+
+  /**
+   * What the organisation filter offers.
+   *
+   * @param org the requested organisation; by default the first with events, or else the first that
+   *     has more than the demo's secret
+   * @param orgs the organisations that have events or wait for their first delivery
+   */
+  public record OrganisationChoices(String org, boolean hasEvents, Set<String> orgs) {}
+
+  /** A panel's rows, and the filter in words. */
+  record PanelAnswer(String filter, ResultTable table) {}
+
+  private PipelineApi() {}
+
+  static Map<String, Function<ApiRequest, Object>> endpoints() {
+    return Map.of(
+        "pages", request -> PanelHeader.byPage(PANELS.values()),
+        "choices", PipelineApi::choices,
+        "panel", PipelineApi::panel,
+        "search", PipelineApi::search,
+        "event", PipelineApi::event,
+        "latest-events", PipelineApi::latestEvents,
+        "tables", request -> new TableSummaryReader(request.clickhouse()).read(request.required("org")));
+  }
+
+  /** Returns the organisations to choose from, and the chosen one. */
+  public static OrganisationChoices choices(ApiRequest request) {
+    ConfiguredSources configured = request.configured();
+    Set<String> withEvents = new OrganisationReader(request.clickhouse()).withEvents();
+    Set<String> orgs = new TreeSet<>(withEvents);
+    for (String org : configured.read().keySet()) {
+      if (withEvents.isEmpty()
+          || !configured.connected(org).isEmpty()
+          || org.equals(request.optional("org"))) {
+        orgs.add(org);
+      }
+    }
+    List<String> connected =
+        orgs.stream().filter(name -> !configured.connected(name).isEmpty()).toList();
+    String first =
+        Stream.of(withEvents, connected, orgs).flatMap(Collection::stream).findFirst().orElse("");
+    String org = request.parameters().getOrDefault("org", first);
+    return new OrganisationChoices(org, withEvents.contains(org), orgs);
+  }
+
+  /** Returns the error for the page of an object, such as an event, that does not exist. */
+  public static NotFoundResponse noSuchObject(String org, String kind) {
+    return new NotFoundResponse(
+        "The organisation %s has no such %s. The link may be incomplete or outdated. Try the search."
+            .formatted(org, kind));
+  }
+
+  private static PanelAnswer panel(ApiRequest request) {
+    Panel panel = request.named(PANELS);
+    Instant now = Instant.now();
+    TimeRange range = TimeRange.parse(request.parameters(), now);
+    String org = request.org();
+    JsonNode result = request.clickhouse().query(range.bind(panel.sql()).bind("org", org));
+    ResultTable table = ResultTable.of(result, range, request.people());
+    return new PanelAnswer(org + ", " + range, table.withRunning(panel.isRunning(range, now)));
+  }
+
+  private static Map<String, Object> search(ApiRequest request) {
+    EventLog log = new EventLog(request.clickhouse(), request.org());
+    return Map.of("deliveries", log.find(request.required("q"), MAX_DELIVERIES));
+  }
+
+  private static EventLog.EventPage event(ApiRequest request) {
+    String org = request.org();
+    return new EventLog(request.clickhouse(), org)
+        .page(request.required("id"), request.people(), event -> List.of())
+        .orElseThrow(() -> noSuchObject(org, "event"));
+  }
+
+  private static ResultTable latestEvents(ApiRequest request) {
+    TimeRange range = TimeRange.parse(request.parameters(), Instant.now());
+    return new EventLog(request.clickhouse(), request.org())
+        .latest(range, request.optional("source"), request.optional("type"), request.people());
+  }
+
+  static String payload(ApiRequest request) {
+    if (request.people() == PeopleVisibility.HIDDEN) {
+      throw new ForbiddenResponse(
+          "Payloads are hidden. They need 'people: visible' in the console's settings,"
+              + " or a user in its 'signOn.peopleGroup'.");
+    }
+    return new EventLog(request.clickhouse(), request.required("org"))
+        .payload(request.required("source"), request.required("event"))
+        .orElseThrow(
+            () ->
+                new NotFoundResponse(
+                    "There is no such event, or its payload has expired, was erased or is over 1 MiB."));
+  }
+}

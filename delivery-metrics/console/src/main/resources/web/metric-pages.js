@@ -1,0 +1,93 @@
+// Adds the delivery metrics to the console's page. plugin.js describes each member.
+import { alertCards } from "./alerts.js";
+import { showDetails } from "./details.js";
+import { latestEventsCard } from "./events.js";
+import "./metric-panel.js";
+import { addFigure, pipelineCard } from "./pipeline.js";
+import { plugin } from "./plugin.js";
+import { refusalCards } from "./refusals.js";
+import { searchBox } from "./search.js";
+import { searchCards } from "./search-results.js";
+import { showFirstStep, showSetup, showSources } from "./setup.js";
+import { tableSummaryCards } from "./table-summaries.js";
+import { objectCards } from "./trace.js";
+import { link } from "./url.js";
+
+const SEARCH_HINT = "Service, ticket, commit";
+const TRACE_PAGES = ["change", "deployment", "incident", "issue"];
+/** The pages that need no source of delivery metrics. */
+const EVENT_PAGES = ["pipeline", "setup"];
+/** Without such a source, the Pipeline page starts with these panels and then these cards. */
+const LEADING_PANELS = ["events", "event-types"];
+const EVENTS_FIRST = [latestEventsCard, refusalCards, tableSummaryCards, pipelineCard, alertCards];
+const FILTERS = [
+  {
+    name: "team",
+    sqlName: "team",
+    label: "Team",
+    plural: "teams",
+    choices: "teams",
+    before: "range",
+  },
+  {
+    name: "repo",
+    sqlName: "repo_id",
+    label: "Repository",
+    title: "A repository, or the key of a Jira project",
+    plural: "repositories",
+    choices: "repos",
+    before: "period",
+  },
+  {
+    name: "service",
+    sqlName: "service",
+    label: "Service",
+    plural: "services",
+    choices: "services",
+    before: "team",
+  },
+];
+
+/** Whether the organisation has sources, and none of them feeds the delivery metrics. */
+let eventsOnly = false;
+
+function adaptTo(choices) {
+  if (eventsOnly === choices.eventsOnly) return false;
+  eventsOnly = choices.eventsOnly;
+  searchBox.placeholder = eventsOnly ? "Event id" : SEARCH_HINT;
+  return true;
+}
+
+/** Returns the URL for "service:NAME", "team:NAME" or "explain:METRIC:SERIES". */
+function objectLink(kind, key) {
+  if (kind === "service" || kind === "team") return link({ page: "delivery", [kind]: key });
+  if (kind !== "explain") return null;
+  const [, explain, series] = /^([^:]*):?(.*)$/s.exec(key);
+  return link({ explain, series });
+}
+
+Object.assign(plugin, {
+  homePage: "delivery",
+  objectLink,
+  filters: FILTERS,
+  adaptTo,
+  isHidden: (page) => eventsOnly && !EVENT_PAGES.includes(page),
+  orderCards: (cards) => (eventsOnly ? EVENTS_FIRST : cards),
+  cardAfter: ({ name }) => (eventsOnly && LEADING_PANELS.includes(name) ? latestEventsCard : null),
+  noDataText:
+    "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.",
+  showFirstStep,
+});
+plugin.movedPages.set("people-and-agents", "pull-requests");
+plugin.tabs.set("setup", (...args) => (eventsOnly ? showSources : showSetup)(...args));
+plugin.objectPages.set("search", { subject: "q", cards: searchCards });
+for (const page of TRACE_PAGES) {
+  plugin.objectPages.set(page, { subject: "id", cards: (org) => objectCards(page, org) });
+}
+
+searchBox.placeholder = SEARCH_HINT;
+searchBox.ariaLabel =
+  "Search for a service, a team, a ticket, a pull request, a commit or a delivery";
+addFigure("facts_age_seconds", "metrics {} old");
+addEventListener("popstate", showDetails);
+showDetails();
