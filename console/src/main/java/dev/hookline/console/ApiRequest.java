@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.OrganisationReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
@@ -10,12 +10,16 @@ import java.util.Map;
 /** A request to an endpoint: its query parameters, what it may see, and what it can read. */
 public final class ApiRequest {
   private final ClickHouseClient clickhouse;
-  private final ConfiguredSources configured;
+  private final ConfiguredSourceReader configured;
   private final PeopleVisibility people;
   private final Map<String, String> parameters;
 
   /** Creates a request that has passed the access check. */
-  public ApiRequest(ClickHouseClient clickhouse, ConfiguredSources configured, PeopleVisibility people, Map<String, String> parameters) {
+  public ApiRequest(
+      ClickHouseClient clickhouse,
+      ConfiguredSourceReader configured,
+      PeopleVisibility people,
+      Map<String, String> parameters) {
     this.clickhouse = clickhouse;
     this.configured = configured;
     this.people = people;
@@ -28,7 +32,7 @@ public final class ApiRequest {
   }
 
   /** Returns the sources for which the gateway has a secret. */
-  public ConfiguredSources configured() {
+  public ConfiguredSourceReader configured() {
     return configured;
   }
 

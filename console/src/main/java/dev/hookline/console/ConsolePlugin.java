@@ -5,12 +5,16 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 
-/** Lets an application add pages to the console. It is found by ServiceLoader, and is no public API. */
+/**
+ * Lets an application add pages to the console. It is found by ServiceLoader, and is no public API.
+ */
 public interface ConsolePlugin {
 
   /** Returns the plugins on the class path. */
   static List<ConsolePlugin> all() {
-    return ServiceLoader.load(ConsolePlugin.class).stream().map(ServiceLoader.Provider::get).toList();
+    return ServiceLoader.load(ConsolePlugin.class).stream()
+        .map(ServiceLoader.Provider::get)
+        .toList();
   }
 
   /**

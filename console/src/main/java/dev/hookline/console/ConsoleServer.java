@@ -2,12 +2,10 @@ package dev.hookline.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
-import dev.hookline.panels.ConfiguredSources;
-import dev.hookline.panels.PanelHeader;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.server.HttpServers;
@@ -41,13 +39,13 @@ public final class ConsoleServer implements AutoCloseable {
 
   private final ClickHouseClient clickhouse;
 
-  private final ConfiguredSources configured;
+  private final ConfiguredSourceReader configured;
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config, List<ConsolePlugin> plugins) {
     clickhouse = config.clickhouse().auditor();
-    configured = new ConfiguredSources(config.admin());
+    configured = new ConfiguredSourceReader(config.admin());
 
     server =
         HttpServers.create(
@@ -127,7 +125,9 @@ public final class ConsoleServer implements AutoCloseable {
 
   private void sendCached(Context request, String name, Function<ApiRequest, Object> endpoint) {
     ApiRequest call = apiRequest(request);
-    send(request, answers.get(name, call.people(), call.parameters(), given -> endpoint.apply(call)));
+    send(
+        request,
+        answers.get(name, call.people(), call.parameters(), given -> endpoint.apply(call)));
   }
 
   private ApiRequest apiRequest(Context request) {

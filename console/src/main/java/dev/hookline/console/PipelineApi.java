@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.EventLog;
 import dev.hookline.panels.OrganisationReader;
 import dev.hookline.panels.Panel;
@@ -50,12 +50,13 @@ public final class PipelineApi {
         "search", PipelineApi::search,
         "event", PipelineApi::event,
         "latest-events", PipelineApi::latestEvents,
-        "tables", request -> new TableSummaryReader(request.clickhouse()).read(request.required("org")));
+        "tables",
+            request -> new TableSummaryReader(request.clickhouse()).read(request.required("org")));
   }
 
   /** Returns the organisations to choose from, and the chosen one. */
   public static OrganisationChoices choices(ApiRequest request) {
-    ConfiguredSources configured = request.configured();
+    ConfiguredSourceReader configured = request.configured();
     Set<String> withEvents = new OrganisationReader(request.clickhouse()).withEvents();
     Set<String> orgs = new TreeSet<>(withEvents);
     for (String org : configured.read().keySet()) {

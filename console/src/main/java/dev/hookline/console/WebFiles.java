@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.javalin.http.Context;
@@ -8,6 +7,7 @@ import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +22,8 @@ final class WebFiles {
   private static final Pattern NAME = Pattern.compile("[\\w-]+\\.\\w+|echarts/\\w[\\w.-]*");
 
   private static final Map<String, String> TYPES =
-      Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+      Map.of(
+          "html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
 
   private record WebFile(byte[] content, String etag) {}
 
@@ -51,7 +52,8 @@ final class WebFiles {
       if (in == null) {
         throw new NotFoundResponse("There is no such file.");
       }
-      byte[] content = name.equals("index.html") ? withPlugins(in.readAllBytes()) : in.readAllBytes();
+      byte[] content =
+          name.equals("index.html") ? withPlugins(in.readAllBytes()) : in.readAllBytes();
       return new WebFile(content, "\"" + UUID.nameUUIDFromBytes(content) + "\"");
     } catch (IOException e) {
       throw new UncheckedIOException(e);

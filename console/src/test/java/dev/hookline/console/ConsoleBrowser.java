@@ -12,7 +12,6 @@ import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -59,7 +58,8 @@ public class ConsoleBrowser implements AutoCloseable {
   private final Browser browser;
 
   /** Skips the test class if there is no Chromium. The database may be filled later. */
-  public ConsoleBrowser(MigratedDatabase database, Path directory, List<ConsolePlugin> plugins) throws IOException {
+  public ConsoleBrowser(MigratedDatabase database, Path directory, List<ConsolePlugin> plugins)
+      throws IOException {
     this.plugins = plugins;
     this.database = database;
     this.directory = directory;

@@ -167,7 +167,8 @@ class ConsoleServerIT {
     start(Map.of());
     String etag = get("/dom.js", LOCAL).replaceFirst("(?s).*ETag: (\\S+).*", "$1");
     assertThat(get("/dom.js", LOCAL, "If-None-Match: " + etag)).startsWith("304");
-    for (String path : List.of("/missing.js", "/echarts", "/..%2Flog4j2.xml", "/echarts/..%2F..%2Flog4j2.xml")) {
+    for (String path :
+        List.of("/missing.js", "/echarts", "/..%2Flog4j2.xml", "/echarts/..%2F..%2Flog4j2.xml")) {
       assertThat(get(path, LOCAL)).as(path).matches("(?s)40[04].*");
     }
   }
@@ -185,11 +186,7 @@ class ConsoleServerIT {
     start(Map.of());
     assertThat(get("/metrics", LOCAL))
         .contains(
-            "\"gateway\"} 0",
-            "\"job\"} 0",
-            "\"clickhouse\"} 1",
-            "_rejected 1",
-            "_too_large 0")
+            "\"gateway\"} 0", "\"job\"} 0", "\"clickhouse\"} 1", "_rejected 1", "_too_large 0")
         .doesNotContain("lag");
   }
 

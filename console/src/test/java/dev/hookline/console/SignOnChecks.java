@@ -1,8 +1,6 @@
 package dev.hookline.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
@@ -12,18 +10,14 @@ import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -74,7 +68,10 @@ public abstract class SignOnChecks {
 
   /** Adds a reject of the event e1 that quotes a person. */
   protected static void insertReject(MigratedDatabase database) {
-    database.writer().execute(Sql.of(
+    database
+        .writer()
+        .execute(
+            Sql.of(
                 """
         INSERT INTO rejected_events (org, source, event_id, reason, detail, received_at)
         SELECT 'acme', 'github', 'e1', 'malformed_body', 'unknown token pii-mark-6', now() - 60

@@ -1,31 +1,15 @@
 package dev.hookline.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.config.Settings;
+import dev.hookline.panels.PanelParser;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.testsupport.junit.RawHttp;
-import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import dev.hookline.panels.PanelParser;
 
 /** The sign-on of the console without plugins. */
 class SignOnIT extends SignOnChecks {

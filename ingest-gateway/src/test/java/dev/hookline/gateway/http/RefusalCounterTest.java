@@ -141,9 +141,7 @@ class RefusalCounterTest {
   @Test
   void theWebPageAndTheDocsExplainEveryReason() throws IOException {
     Path root = Path.of(System.getProperty("hookline.root"));
-    String page =
-        Files.readString(
-            root.resolve("console/src/main/resources/web/refusals.js"));
+    String page = Files.readString(root.resolve("console/src/main/resources/web/refusals.js"));
     String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
 
     // Another method than POST is no delivery.

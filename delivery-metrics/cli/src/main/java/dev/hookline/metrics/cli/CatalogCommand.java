@@ -14,7 +14,7 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.metrics.cli.catalog.CatalogCheck;
 import dev.hookline.metrics.cli.catalog.CatalogTable;
 import dev.hookline.metrics.cli.catalog.SetupText;
-import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
@@ -140,7 +140,7 @@ public final class CatalogCommand {
     Installation installation = installationOption.load(context);
     ClickHouseClient analyst = installation.analyst();
     KnownNames names = new KnownNames(analyst);
-    Map<String, Set<String>> configured = new ConfiguredSources(installation.admin()).read();
+    Map<String, Set<String>> configured = new ConfiguredSourceReader(installation.admin()).read();
     Set<String> known = new TreeSet<>(names.organisations());
     // As on the page, the default is an organisation with events, or else a configured
     // organisation.

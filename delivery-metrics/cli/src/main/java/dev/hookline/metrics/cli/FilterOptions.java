@@ -2,7 +2,7 @@ package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
@@ -89,7 +89,7 @@ final class FilterOptions {
 
   private static void validateOrg(String org, Set<String> withEvents, Installation installation) {
     if (!withEvents.contains(org)
-        && new ConfiguredSources(installation.admin()).read().containsKey(org)) {
+        && new ConfiguredSourceReader(installation.admin()).read().containsKey(org)) {
       throw HooklineException.error(
           "no event of '%s' has arrived yet; 'hookline catalog suggest --org %s'"
                   .formatted(org, org)

@@ -17,7 +17,7 @@ import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

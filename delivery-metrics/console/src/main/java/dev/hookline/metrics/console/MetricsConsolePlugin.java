@@ -131,8 +131,12 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
   }
 
   private static ExplanationResult explain(ApiRequest request) {
-    return reader(request).explain(
-        request.named(Panels.explanations()), filter(request), request.optional("series"), MAX_CANDIDATES);
+    return reader(request)
+        .explain(
+            request.named(Panels.explanations()),
+            filter(request),
+            request.optional("series"),
+            MAX_CANDIDATES);
   }
 
   private static SearchAnswer search(ApiRequest request) {
@@ -151,7 +155,8 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
   private static Object trace(String kind, ApiRequest request) {
     PanelFilter filter = filter(request);
     TraceReader pages =
-        new TraceReader(request.clickhouse(), filter.org(), request.people(), filter.zone(), Instant.now());
+        new TraceReader(
+            request.clickhouse(), filter.org(), request.people(), filter.zone(), Instant.now());
     return TRACE_PAGES
         .get(kind)
         .apply(pages, request.required("id"))
@@ -159,7 +164,8 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
   }
 
   private static PanelFilter filter(ApiRequest request) {
-    return PanelFilter.parse(request.parameters(), new KnownNames(request.clickhouse()), Instant.now());
+    return PanelFilter.parse(
+        request.parameters(), new KnownNames(request.clickhouse()), Instant.now());
   }
 
   private static PanelReader reader(ApiRequest request) {

@@ -1,13 +1,12 @@
 package dev.hookline.metrics.console;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.metrics.console.MetricsConsolePlugin.Choices;
-import dev.hookline.console.PipelineApi.OrganisationChoices;
-import dev.hookline.console.ApiRequest;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.panels.ConfiguredSources;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.console.ApiRequest;
+import dev.hookline.console.PipelineApi.OrganisationChoices;
+import dev.hookline.metrics.console.MetricsConsolePlugin.Choices;
+import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -15,6 +14,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -32,8 +32,11 @@ class ChoicesIT {
   void beforeTheFirstEventTheConnectedSourcesDecideWhatOpens() throws IOException {
     ClickHouseClient analyst = MigratedDatabase.empty(SERVERS.clickHouse()).analyst();
     try (StubServer gateway = new StubServer().stub("/settings", SETTINGS)) {
-      ConfiguredSources sources = new ConfiguredSources(gateway.base());
-      Function<Map<String, String>, Choices> api = parameters -> MetricsConsolePlugin.choices(new ApiRequest(analyst, sources, PeopleVisibility.HIDDEN, parameters));
+      ConfiguredSourceReader sources = new ConfiguredSourceReader(gateway.base());
+      Function<Map<String, String>, Choices> api =
+          parameters ->
+              MetricsConsolePlugin.choices(
+                  new ApiRequest(analyst, sources, PeopleVisibility.HIDDEN, parameters));
       OrganisationChoices choices = api.apply(Map.of()).organisations();
 
       assertThat(choices.org()).isEqualTo("mine");

@@ -2,35 +2,24 @@ package dev.hookline.metrics.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.config.Settings;
+
+import dev.hookline.console.ConsolePlugin;
+import dev.hookline.console.SignOnChecks;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.RawHttp;
-import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import dev.hookline.console.ConsolePlugin;
-import dev.hookline.console.SignOnChecks;
 
 /** The sign-on with every route, panel and explanation of the delivery metrics. */
 class MetricsSignOnIT extends SignOnChecks {
@@ -84,7 +73,9 @@ class MetricsSignOnIT extends SignOnChecks {
     served = MigratedDatabase.empty(SERVERS.clickHouse());
     start(Map.of());
 
-    assertThat(RawHttp.getFrom(PROXY, port, "/metrics", HOST, USER)).contains("_failed_scopes 0").doesNotContain("_facts_age_seconds");
+    assertThat(RawHttp.getFrom(PROXY, port, "/metrics", HOST, USER))
+        .contains("_failed_scopes 0")
+        .doesNotContain("_facts_age_seconds");
   }
 
   @Override
@@ -110,7 +101,9 @@ class MetricsSignOnIT extends SignOnChecks {
     Map<String, Set<String>> names =
         Map.of("/api/panel", Panels.all().keySet(), "/api/explain", Panels.explanations().keySet());
     String common = "&q=a&entity=issue:11&source=github&event=e1" + idFor(path);
-    return names.getOrDefault(path, Set.of("")).stream().map(name -> common + "&name=" + name).toList();
+    return names.getOrDefault(path, Set.of("")).stream()
+        .map(name -> common + "&name=" + name)
+        .toList();
   }
 
   /** Returns the parameter for an object of the page of a change, a deployment or the like. */

@@ -1,6 +1,5 @@
 package dev.hookline.metrics.console;
 
-import dev.hookline.console.ConsoleBrowser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,15 +1,14 @@
 package dev.hookline.metrics.console;
 
-import dev.hookline.console.ConsolePlugin;
-import dev.hookline.console.ConsoleConfig;
-import dev.hookline.console.ConsoleServer;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
+import dev.hookline.console.ConsoleConfig;
+import dev.hookline.console.ConsolePlugin;
+import dev.hookline.console.ConsoleServer;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.schema.MigratedDatabase;

@@ -1,10 +1,9 @@
 package dev.hookline.metrics.console;
 
-import dev.hookline.console.ConsoleBrowser;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.hookline.console.ConsoleBrowser;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;

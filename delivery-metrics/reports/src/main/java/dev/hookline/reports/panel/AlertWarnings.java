@@ -5,7 +5,7 @@ import static dev.hookline.reports.panel.SourceWarnings.warning;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.ResultRow;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.reports.setup.AlertAssumptions;
 import dev.hookline.reports.setup.Assumption;
 import dev.hookline.reports.setup.AssumptionList;
@@ -52,7 +52,7 @@ final class AlertWarnings {
     List<Assumption> doubtful = list.words().stream().filter(Assumption::doubtful).toList();
     if (!doubtful.isEmpty()) {
       String alerts = Cell.count(doubtful.stream().mapToLong(Assumption::count).sum(), "alert");
-      String names = Warnings.quoted(doubtful.stream().map(Assumption::name).toList());
+      String names = WarningReader.quoted(doubtful.stream().map(Assumption::name).toList());
       String text =
           "%s had the %s %s, which nothing classifies. %s".formatted(alerts, label, names, effect);
       warnings.add(new Warning(METRICS, text, list.id()));

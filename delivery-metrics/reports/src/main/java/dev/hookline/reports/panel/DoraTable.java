@@ -34,7 +34,7 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
       Comparator.<String, Boolean>comparing(PanelFilter.NO_TEAM::equals)
           .thenComparing(Comparator.naturalOrder());
 
-  ResultTable table(JsonNode data, Verdicts verdicts) {
+  ResultTable table(JsonNode data, VerdictLookup verdicts) {
     Map<String, List<Headline>> metricsByName = new TreeMap<>(ORDER);
     for (JsonNode row : data) {
       // A name that was active only in the previous range gets a row without values.

@@ -56,7 +56,7 @@ record Headline(
     }
   }
 
-  /** Returns a cell for each of {@link #columns}, given what {@link Verdicts} has read. */
+  /** Returns a cell for each of {@link #columns}, given what {@link VerdictLookup} has read. */
   List<Cell> row(Map<String, JsonNode> verdicts) {
     JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
     Scale scale = scale();
@@ -70,7 +70,7 @@ record Headline(
       before = new Cell(previous.value, before.text() + " (" + previous.basis(unit) + ")");
     }
     Cell name = new Cell(TextNode.valueOf(metric), title);
-    Cell finding = Verdicts.cell(verdict, scale);
+    Cell finding = VerdictLookup.cell(verdict, scale);
     return List.of(
         name, scale.cell(current.value), Cell.of(counts), before, finding, Cell.trend(trend));
   }
@@ -78,7 +78,8 @@ record Headline(
   /** Returns the value, counts, verdict and trend for a table. */
   List<Cell> cells(Map<String, JsonNode> verdicts) {
     Scale scale = scale();
-    Cell finding = Verdicts.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
+    Cell finding =
+        VerdictLookup.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
     return List.of(scale.cell(current.value), Cell.of(counts), finding, Cell.trend(trend));
   }
 

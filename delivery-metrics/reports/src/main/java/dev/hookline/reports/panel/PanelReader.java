@@ -8,7 +8,7 @@ import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.ResultTable.Column;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.reports.query.AsyncQuery;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,15 +52,17 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
     ResultTable table;
     if (isDoraTable) {
       String kind = result.at("/meta/0/name").asText();
-      table = new DoraTable(kind, filter, now).table(data, new Verdicts(clickhouse, filter, kind));
+      table =
+          new DoraTable(kind, filter, now).table(data, new VerdictLookup(clickhouse, filter, kind));
       if (kind.equals("team")) {
         List<String> notes = new SourceWarnings(clickhouse, filter).teamNotes();
         table = new ResultTable(table.columns(), table.rows(), notes);
       }
     } else if (panel.has("result", "dora-summary")) {
-      table = DoraSummary.of(data, filter, now).table(Verdicts.ofFilter(clickhouse, filter));
+      table = DoraSummary.of(data, filter, now).table(VerdictLookup.ofFilter(clickhouse, filter));
     } else if (panel.chart().equals(Panels.VALUE_CHART)) {
-      table = new Headlines(data, filter, now).table(Verdicts.ofFilter(clickhouse, filter));
+      table =
+          new HeadlineTable(data, filter, now).table(VerdictLookup.ofFilter(clickhouse, filter));
     } else {
       table = relabelled(ResultTable.of(result, filter.range(), people));
     }
@@ -79,7 +81,7 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
 
   /** Returns the assumptions that could make the numbers on the page of a panel wrong. */
   public List<Warning> warnings(Panel panel, PanelFilter filter) {
-    return Warnings.read(clickhouse, panel.page(), filter.reducedTo(panel.parameters()));
+    return WarningReader.read(clickhouse, panel.page(), filter.reducedTo(panel.parameters()));
   }
 
   /** Returns which data the DORA metrics lack, and how to supply it; empty if they lack none. */

@@ -2,7 +2,7 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hookline.panels.ResultTable;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import java.util.List;
 
 /** A panel's table, and the assumptions that could make its numbers wrong. */

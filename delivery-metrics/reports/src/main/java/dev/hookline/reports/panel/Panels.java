@@ -18,7 +18,8 @@ import java.util.Map;
  *
  * <ul>
  *   <li>{@code stacked-rows}: a horizontal bar for each row, stacked from its columns in seconds.
- *   <li>{@code value}: single numbers with their trend. {@link Headlines} describes the columns.
+ *   <li>{@code value}: single numbers with their trend. {@link HeadlineTable} describes the
+ *       columns.
  *   <li>{@code findings}: sentences, each with a small chart. The command line does not show it.
  * </ul>
  *

@@ -3,7 +3,7 @@ package dev.hookline.reports.panel;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.ResultRow;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import java.util.ArrayList;
 import java.util.List;
 

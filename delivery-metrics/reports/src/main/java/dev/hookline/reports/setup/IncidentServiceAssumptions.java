@@ -6,7 +6,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.CatalogDefaults;
 import dev.hookline.facts.catalog.DecidedBy;
 import dev.hookline.panels.ResultRow;
-import dev.hookline.reports.panel.Warnings;
+import dev.hookline.reports.panel.WarningReader;
 import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,8 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
       """;
 
   AssumptionList read() {
-    List<ResultRow> rows = source.rows(source.bind(NAMES).bind("reasons", Warnings.NO_SERVICE));
+    List<ResultRow> rows =
+        source.rows(source.bind(NAMES).bind("reasons", WarningReader.NO_SERVICE));
     List<Assumption> assumptions = new ArrayList<>();
     for (ResultRow row : rows) {
       // The rows have the order of the list, and the search for a similar service is slow.

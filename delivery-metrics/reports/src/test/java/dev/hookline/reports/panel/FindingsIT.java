@@ -86,8 +86,8 @@ class FindingsIT {
                   finding.matches("(payments|finance) .*|warehouse . shift . deployment-f.*"));
     }
     PanelFilter filter = PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY);
-    JsonNode teamVerdict = new Verdicts(client, filter, "team").of("finance").get("lead-time");
-    assertThat(Verdicts.cell(teamVerdict, Scale.PER_WEEK).text())
+    JsonNode teamVerdict = new VerdictLookup(client, filter, "team").of("finance").get("lead-time");
+    assertThat(VerdictLookup.cell(teamVerdict, Scale.PER_WEEK).text())
         .startsWith("worse due to payments:");
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
         .extracting(AssumptionList::id)

@@ -221,7 +221,7 @@ class PanelsIT {
 
   @Test
   void aServiceKeepsItsFindingUnderAnotherFilter() {
-    assertThat(new Verdicts(client, filter("large", "team", "no team"), "service").of("s7"))
+    assertThat(new VerdictLookup(client, filter("large", "team", "no team"), "service").of("s7"))
         .containsKey("lead-time");
   }
 

@@ -17,7 +17,7 @@ import dev.hookline.provider.EventLoader;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.panel.Warnings.Warning;
+import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;

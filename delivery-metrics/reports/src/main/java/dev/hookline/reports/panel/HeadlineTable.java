@@ -22,7 +22,7 @@ import java.util.Map;
  * words are their noun. An optional sixth element is a remark that follows them. The column's name
  * gives the unit.
  */
-final class Headlines {
+final class HeadlineTable {
   private static final int TITLE = 0;
   private static final int EXPLANATION = 1;
   private static final int WORDS = 2;
@@ -42,7 +42,7 @@ final class Headlines {
   /** A count is not compared while much of the selected range lies in the future. */
   private final boolean hasRangePassed;
 
-  Headlines(JsonNode data, PanelFilter filter, Instant now) {
+  HeadlineTable(JsonNode data, PanelFilter filter, Instant now) {
     this.firstRow = data.path(0);
     this.filter = filter;
     for (JsonNode row : data) {

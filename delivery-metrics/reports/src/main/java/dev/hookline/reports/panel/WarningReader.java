@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the assumptions that could make the numbers of a page wrong. */
-public final class Warnings {
+public final class WarningReader {
 
   /** The values of {@code v_incidents.why_not} that say that an incident fits no single service. */
   public static final List<String> NO_SERVICE =
@@ -112,7 +112,7 @@ public final class Warnings {
       GROUP BY words ORDER BY issues DESC, words LIMIT 1000
       """;
 
-  private Warnings() {}
+  private WarningReader() {}
 
   /** Returns the warnings about the rows that a filter selects on a page, such as delivery. */
   static List<Warning> read(ClickHouseClient clickhouse, String page, PanelFilter filter) {

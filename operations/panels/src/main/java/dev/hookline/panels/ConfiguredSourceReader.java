@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the gateway which organisations and sources have a secret. Thread-safe. */
-public final class ConfiguredSources {
-  private static final Logger LOG = LoggerFactory.getLogger(ConfiguredSources.class);
+public final class ConfiguredSourceReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfiguredSourceReader.class);
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -27,7 +27,7 @@ public final class ConfiguredSources {
   private volatile Map<String, Set<String>> connected = Map.of();
 
   /** Takes the address of the gateway's admin port. */
-  public ConfiguredSources(URI admin) {
+  public ConfiguredSourceReader(URI admin) {
     settings = URI.create(admin + "/settings");
   }
 

@@ -15,7 +15,7 @@ import java.util.Map;
  * {@code too little data}. Only a finding is written out, with its two values. An effect has no
  * date of its own: it has that of its main finding, or names that finding's service.
  */
-final class Verdicts {
+final class VerdictLookup {
   // The last row of a metric wins. A range before a shift, before the tested weeks or in the
   // future has no row.
   private static final String QUERY =
@@ -44,7 +44,7 @@ final class Verdicts {
    *
    * @param kind {@code service}, {@code team} or {@code organisation}
    */
-  Verdicts(ClickHouseClient clickhouse, PanelFilter filter, String kind) {
+  VerdictLookup(ClickHouseClient clickhouse, PanelFilter filter, String kind) {
     if (!kind.equals("service") && (filter.repoId() != 0 || !filter.service().isEmpty())) {
       return;
     }
@@ -58,11 +58,11 @@ final class Verdicts {
   /** Reads the verdicts about what a filter selects, by the name of the metric's explanation. */
   static Map<String, JsonNode> ofFilter(ClickHouseClient clickhouse, PanelFilter filter) {
     if (!filter.service().isEmpty()) {
-      return new Verdicts(clickhouse, filter, "service").of(filter.service());
+      return new VerdictLookup(clickhouse, filter, "service").of(filter.service());
     }
     return filter.team().isEmpty()
-        ? new Verdicts(clickhouse, filter, "organisation").of(filter.org())
-        : new Verdicts(clickhouse, filter, "team").of(filter.team());
+        ? new VerdictLookup(clickhouse, filter, "organisation").of(filter.org())
+        : new VerdictLookup(clickhouse, filter, "team").of(filter.team());
   }
 
   /** Returns the verdicts about one subject, by the name of the metric's explanation. */
