@@ -104,6 +104,11 @@ public final class Audit {
     this.progress = progress;
   }
 
+  /** Audits only the events. It does not wait for the application, so it needs no worker. */
+  public AuditReport runOnEvents() throws InterruptedException {
+    return auditEvents(new WaitBudget(timeout, sleeper)).report();
+  }
+
   /** Like {@link #run(Consumer)}, for a caller that needs only the final report. */
   public AuditReport run() throws InterruptedException {
     return run(events -> {});
