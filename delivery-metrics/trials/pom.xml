@@ -17,6 +17,7 @@
 
   <dependencies>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-demo</artifactId></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <!-- Provided, so that neither host gets the libraries of the other. -->
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
