@@ -29,7 +29,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A source that worked now gets only 401.
-          runbook: The page Pipeline names the source and the reason. Fix the secret, then redeliver the failed webhooks.
+          runbook: The Pipeline page names the source and the reason. Fix the secret, then redeliver the failed webhooks.
 
       - alert: HooklineJobStalled
         expr: up{job="hookline-console"} == 1 unless hookline_pipeline_checkpoint_age_seconds < 60
@@ -69,7 +69,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The job lags, or the worker does not update the facts.
-          runbook: The page Pipeline says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
+          runbook: The Pipeline page says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
 
       - alert: HooklineEventsMissing
         expr: hookline_pipeline_audit_lost > 0
@@ -118,4 +118,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Messages of {{ or $labels.destination $labels.rule }} are not sent."
-          runbook: The page Pipeline shows why. Fix the destination or the rule, then run 'hookline outbox retry'.
+          runbook: The Pipeline page shows why. Fix the destination or the rule, then run 'hookline outbox retry'.

@@ -5,7 +5,15 @@ import dev.hookline.clients.flink.FlinkClient;
 import java.util.Optional;
 
 /** Makes a materialized view throw after its source table has stored the rows. */
-record BreakViewInjector(FlinkClient flink, BreakableView view) implements FaultInjector {
+final class BreakViewInjector implements FaultInjector {
+
+  private final FlinkClient flink;
+  private final BreakableView view;
+
+  BreakViewInjector(FlinkClient flink, BreakableView view) {
+    this.flink = flink;
+    this.view = view;
+  }
 
   @Override
   public String inject() throws FaultHadNoEffectException, InterruptedException {

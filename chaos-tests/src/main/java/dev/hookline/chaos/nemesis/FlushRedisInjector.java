@@ -5,11 +5,17 @@ import java.util.List;
 import redis.clients.jedis.Jedis;
 
 /** Deletes all keys in Redis. */
-record FlushRedisInjector(ChaosStack stack) implements FaultInjector.OneShot {
+final class FlushRedisInjector implements FaultInjector.OneShot {
 
   /** A script runs atomically, so no gateway adds a key between the counts. */
   private static final String FLUSH =
       "return {redis.call('DBSIZE'), redis.call('FLUSHALL'), redis.call('DBSIZE')}";
+
+  private final ChaosStack stack;
+
+  FlushRedisInjector(ChaosStack stack) {
+    this.stack = stack;
+  }
 
   @Override
   public String inject() throws FaultHadNoEffectException, InterruptedException {

@@ -7,7 +7,15 @@ import dev.hookline.testsupport.proxy.ResponseCounter;
 import java.io.IOException;
 
 /** Pauses a TaskManager, and lets one of its inserts arrive while its successor writes. */
-record ZombieInjector(ChaosStack stack, PauseInjector pause) implements FaultInjector.OneShot {
+final class ZombieInjector implements FaultInjector.OneShot {
+
+  private final ChaosStack stack;
+  private final PauseInjector pause;
+
+  ZombieInjector(ChaosStack stack, PauseInjector pause) {
+    this.stack = stack;
+    this.pause = pause;
+  }
 
   @Override
   public String inject() throws FaultHadNoEffectException, IOException, InterruptedException {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Writes findings, thread dumps and tables into the directory of a stack that still runs. */
-record FailureDump(ChaosStack stack, Path directory) {
+final class FailureDump {
 
   private static final List<String> TABLES =
       List.of(
@@ -29,6 +29,14 @@ record FailureDump(ChaosStack stack, Path directory) {
           "v_events_by_hour",
           Ledger.TABLE,
           BreakableView.TARGET);
+
+  private final ChaosStack stack;
+  private final Path directory;
+
+  FailureDump(ChaosStack stack, Path directory) {
+    this.stack = stack;
+    this.directory = directory;
+  }
 
   private interface Action {
     void run() throws IOException;

@@ -7,13 +7,20 @@ import dev.hookline.clients.clickhouse.Sql;
  * A materialized view that counts events and throws while a switch is on. Its target table is keyed
  * by block, as a user's must be, so a retried insert changes nothing.
  */
-public record BreakableView(ClickHouseClient writer) {
+public final class BreakableView {
 
   /** The target table. */
   public static final String TARGET = "chaos_counted";
 
   /** The message with which the view throws. */
   public static final String ERROR = "this view is broken on purpose";
+
+  private final ClickHouseClient writer;
+
+  /** Uses a client that may create tables. */
+  public BreakableView(ClickHouseClient writer) {
+    this.writer = writer;
+  }
 
   /** Creates the view. Call it before the first event. */
   public void create() {

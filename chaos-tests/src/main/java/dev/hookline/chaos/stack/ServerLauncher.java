@@ -14,10 +14,8 @@ import java.util.Map;
 
 /**
  * Writes the settings of the gateways and of the worker, and starts them.
- *
- * @param kafka the bootstrap servers
  */
-record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
+final class ServerLauncher {
 
   private static final String GATEWAY_SETTINGS =
       """
@@ -37,6 +35,18 @@ record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
       flink: %s
       audit: {interval: 2min}
       """;
+
+  private final Path dist;
+  private final DataDirectory directory;
+
+  /** The bootstrap servers. */
+  private final String kafka;
+
+  ServerLauncher(Path dist, DataDirectory directory, String kafka) {
+    this.dist = dist;
+    this.directory = directory;
+    this.kafka = kafka;
+  }
 
   ServerProcess startGateway(String name, int redisPort) {
     int port = directory.choosePort(name, 0);

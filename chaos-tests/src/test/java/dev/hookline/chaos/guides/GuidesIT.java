@@ -42,7 +42,7 @@ class GuidesIT {
 
   /**
    * No event has had a pull request, so the job has no writer for that table. The job's user may
-   * not see the database of own tables.
+   * not see the database of derived tables.
    */
   @Test
   void summingViewsSurviveARestartOfTheTaskManagerAndAreNamed() throws IOException {

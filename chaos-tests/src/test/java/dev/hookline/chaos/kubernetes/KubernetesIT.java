@@ -238,7 +238,7 @@ class KubernetesIT {
             List.of());
     assertThat(Checkers.check(observed)).isEmpty();
     report(
-        "exact: %d deliveries acknowledged, %d events"
+        "exactly once: %d deliveries acknowledged, %d events"
             .formatted(history.acknowledged().size(), observed.tables().events().size()));
   }
 

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
-/** {@code hookline up --with outbox} as a child process, with the settings in the home's conf. */
+/** {@code hookline up --with outbox} as a child process, with the settings in its data directory. */
 public final class RunningStack implements AutoCloseable {
   public static final Duration TIMEOUT = Duration.ofMinutes(6);
   public static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -104,7 +104,7 @@ public final class RunningStack implements AutoCloseable {
     return Polling.await(what, TIMEOUT);
   }
 
-  /** Starts only the PostgreSQL of a home. Its user needs no password. */
+  /** Starts only the PostgreSQL of a data directory. Its user needs no password. */
   public static PostgresServer startPostgres(Path home) {
     return PostgresServer.start(new DataDirectory(home), 0, "", step -> {});
   }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A manual experiment that the build does not run. It looks for whatever grows with the uptime, and
  * writes {@code target/soak/samples.tsv}. The stack has the outbox, an alert for each event, and an
- * own table. In the first round each checkpoint gets one event. In the other rounds each tenth
+ * derived table. In the first round each checkpoint gets one event. In the other rounds each tenth
  * checkpoint does.
  */
 class SoakExperiment {
@@ -37,7 +37,7 @@ class SoakExperiment {
   private static final int ROUNDS = 20;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private static final String OWN_TABLE =
+  private static final String DERIVED_TABLE =
       """
       -- every: 5s
       SELECT event_type, count() AS events FROM v_events GROUP BY event_type""";
@@ -86,7 +86,7 @@ class SoakExperiment {
 
   private static Supervisor start(Receiver receiver) throws IOException {
     Path conf = HOME.resolve("conf");
-    PrivateFile.write(conf.resolve("tables/soak.sql"), OWN_TABLE);
+    PrivateFile.write(conf.resolve("tables/soak.sql"), DERIVED_TABLE);
     PrivateFile.write(conf.resolve("rules/soak.sql"), ALERT_RULE);
     for (String file : List.of("job.yaml", "console.yaml", "worker.yaml", "apis.yaml")) {
       Files.copy(ROOT.resolve("conf").resolve(file), conf.resolve(file));

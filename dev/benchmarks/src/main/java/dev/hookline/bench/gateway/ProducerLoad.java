@@ -11,7 +11,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** The baseline for Kafka: a bare producer. A latency starts when its record was due. */
-record ProducerLoad(KafkaProducer<byte[], byte[]> producer, Deliveries deliveries) implements Load {
+final class ProducerLoad implements Load {
+
+  private final KafkaProducer<byte[], byte[]> producer;
+  private final Deliveries deliveries;
+
+  ProducerLoad(KafkaProducer<byte[], byte[]> producer, Deliveries deliveries) {
+    this.producer = producer;
+    this.deliveries = deliveries;
+  }
 
   @Override
   public Result run(double perSecond, int seconds) throws InterruptedException {

@@ -19,10 +19,8 @@ import java.util.UUID;
 /**
  * Posts signed deliveries with wrk. The load shares its cores with the server, so it must cost
  * little. A limited rate is approximate: each connection pauses between its requests.
- *
- * @param directory holds the files that {@code deliveries.lua} reads
  */
-record Wrk(String url, Path script, Path directory) implements Load {
+final class Wrk implements Load {
 
   private static final String HEADERS =
       """
@@ -34,6 +32,18 @@ record Wrk(String url, Path script, Path directory) implements Load {
       X-Hub-Signature-256: %s\r
       \r
       """;
+
+  private final String url;
+  private final Path script;
+
+  /** Holds the files that {@code deliveries.lua} reads. */
+  private final Path directory;
+
+  Wrk(String url, Path script, Path directory) {
+    this.url = url;
+    this.script = script;
+    this.directory = directory;
+  }
 
   /** Writes one file for each body, with the request from its second header on. */
   static void writeRequests(Deliveries deliveries, Secret secret, Path directory)

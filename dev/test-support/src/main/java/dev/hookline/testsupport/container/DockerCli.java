@@ -11,10 +11,18 @@ import java.util.stream.Stream;
 /**
  * Checks with the {@code docker} command whether containers can run. Testcontainers itself would
  * retry each failed pull for two minutes.
- *
- * @param timeout for each command, including a pull
  */
-record DockerCli(String executable, Duration timeout) {
+final class DockerCli {
+
+  private final String executable;
+
+  /** For each command, including a pull. */
+  private final Duration timeout;
+
+  DockerCli(String executable, Duration timeout) {
+    this.executable = executable;
+    this.timeout = timeout;
+  }
 
   /** Pulls the missing images. Returns the first error, or empty if all images are ready to run. */
   Optional<String> prepare(List<String> images) {

@@ -21,10 +21,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Measures whole pages. It sends the console the requests of app.js, in the same order. */
-record PageTimes(URI console, Report report) {
+final class PageTimes {
   private static final int GOAL_MILLIS = 1_000;
   private static final int BROWSER_CONNECTIONS = 6;
   private static final String THREE_MONTHS = "from=2025-12-01&to=2026-03-01";
+
+  private final URI console;
+  private final Report report;
+
+  PageTimes(URI console, Report report) {
+    this.console = console;
+    this.report = report;
+  }
 
   void measure() {
     for (Map.Entry<String, List<PanelHeader>> page :

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Measures the search, the latest events, and the pages of single objects. */
-record ReadTimes(ClickHouseClient analyst, Report report) {
+final class ReadTimes {
   private static final int RUNS = 5;
   private static final int LOOKUP_GOAL_MILLIS = 150;
   private static final int EVENTS_GOAL_MILLIS = 300;
@@ -50,6 +50,14 @@ record ReadTimes(ClickHouseClient analyst, Report report) {
       "SELECT deployment_key FROM v_deployments ORDER BY (incidents, changes) DESC LIMIT 1";
   private static final String INCIDENT_KEY =
       "SELECT incident_key FROM v_incidents ORDER BY (counted, opened_at) DESC LIMIT 1";
+
+  private final ClickHouseClient analyst;
+  private final Report report;
+
+  ReadTimes(ClickHouseClient analyst, Report report) {
+    this.analyst = analyst;
+    this.report = report;
+  }
 
   void measure() {
     report.add(

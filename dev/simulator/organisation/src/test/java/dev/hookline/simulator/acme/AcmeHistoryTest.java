@@ -25,7 +25,7 @@ class AcmeHistoryTest {
   private static final List<String> NOISE =
       List.of("pull_request_target", "\"schedule\"", "\"dynamic\"", "hierarchyLevel", "old-shop");
 
-  /** Otherwise the demo would mix two different companies in a home of that release. */
+  /** Otherwise the demo would mix two different companies in a data directory of that release. */
   @Test
   void continuesAHistoryOfTheFirstRelease() throws NoSuchAlgorithmException {
     MessageDigest digest = MessageDigest.getInstance("SHA-256");
