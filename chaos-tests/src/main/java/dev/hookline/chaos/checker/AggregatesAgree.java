@@ -75,7 +75,7 @@ public final class AggregatesAgree implements Checker {
       Map<PersonCell, Long> recounted,
       Map<PersonCell, Long> stored,
       List<Violation> violations) {
-    for (PersonCell cell : Cells.keys(List.of(recounted, stored))) {
+    for (PersonCell cell : CellComparison.keys(List.of(recounted, stored))) {
       long expected = recounted.getOrDefault(cell, 0L);
       long actual = stored.getOrDefault(cell, 0L);
       if (actual != expected) {
@@ -88,10 +88,10 @@ public final class AggregatesAgree implements Checker {
       Map<PersonCell, Double> recounted,
       Map<PersonCell, Double> stored,
       List<Violation> violations) {
-    for (PersonCell cell : Cells.keys(List.of(recounted, stored))) {
+    for (PersonCell cell : CellComparison.keys(List.of(recounted, stored))) {
       double expected = recounted.getOrDefault(cell, Double.NaN);
       double actual = stored.getOrDefault(cell, Double.NaN);
-      if (!Cells.sameAverage(actual, expected)) {
+      if (!CellComparison.sameAverage(actual, expected)) {
         violations.add(violation(cell.toString(), HOURS + " has " + actual + ", not " + expected));
       }
     }

@@ -40,7 +40,7 @@ public final class ViewsAgree implements Checker {
     }
     List<Violation> violations = new ArrayList<>();
     Map<TypeCell, TypeCount> view = observed.tables().eventsByHour();
-    for (TypeCell cell : Cells.keys(List.of(sizesByRows, sizesByHistory, view))) {
+    for (TypeCell cell : CellComparison.keys(List.of(sizesByRows, sizesByHistory, view))) {
       TypeCount actual = view.getOrDefault(cell, NONE);
       TypeCount rows = count(sizesByRows.getOrDefault(cell, List.of()));
       TypeCount history = count(sizesByHistory.getOrDefault(cell, List.of()));
@@ -85,6 +85,6 @@ public final class ViewsAgree implements Checker {
 
   private static boolean matches(TypeCount actual, TypeCount expected) {
     return actual.events() == expected.events()
-        && Cells.sameAverage(actual.averagePayloadBytes(), expected.averagePayloadBytes());
+        && CellComparison.sameAverage(actual.averagePayloadBytes(), expected.averagePayloadBytes());
   }
 }

@@ -117,7 +117,7 @@ final class GatewayTrials {
   }
 
   private static Stream<CompletableFuture<Boolean>> send(Setup setup, int count, Random random) {
-    return Stream.generate(() -> Pings.next(setup.org(), random))
+    return Stream.generate(() -> PingGenerator.next(setup.org(), random))
         .limit(count)
         .map(
             ping ->
@@ -153,7 +153,7 @@ final class GatewayTrials {
     record.headers().forEach(header -> headers.put(header.key(), header.value()));
     return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()))
         .match(
-            decoded -> Pings.event(decoded.record(), record.offset()),
+            decoded -> PingGenerator.event(decoded.record(), record.offset()),
             rejected -> {
               throw new IllegalStateException("unreadable record: " + rejected);
             });

@@ -29,7 +29,7 @@ final class JobTrials {
           Mutant.VIEW_WITHOUT_BLOCK_IN_KEY, JobTrials::naiveView);
 
   private interface Scenario {
-    void run(TrialDatabase database, Pings pings, boolean mutated) throws Exception;
+    void run(TrialDatabase database, PingGenerator pings, boolean mutated) throws Exception;
   }
 
   private JobTrials() {}
@@ -49,7 +49,7 @@ final class JobTrials {
 
   private static List<Violation> run(
       EmbeddedClickHouse clickHouse, Mutant mutant, long seed, boolean mutated) throws Exception {
-    Pings pings = new Pings(new Random(seed));
+    PingGenerator pings = new PingGenerator(new Random(seed));
     try (TrialDatabase database = new TrialDatabase(clickHouse)) {
       SCENARIOS.get(mutant).run(database, pings, mutated);
       return database.check(pings.history());
@@ -57,7 +57,7 @@ final class JobTrials {
   }
 
   /** The task dies after a checkpoint, and every event was redelivered meanwhile. */
-  private static void dedupInMemory(TrialDatabase database, Pings pings, boolean mutated)
+  private static void dedupInMemory(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     var dedup = mutated ? new DropDuplicatesInMemory() : JobTask.dropDuplicates();
     List<EncodedEvent> events = pings.events(EVENTS);
@@ -74,7 +74,7 @@ final class JobTrials {
   }
 
   /** The task fails after a checkpoint and resumes with the records that it had not read before. */
-  private static void plainList(TrialDatabase database, Pings pings, boolean mutated)
+  private static void plainList(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     Sink<EncodedEvent> sink =
         mutated
@@ -92,7 +92,7 @@ final class JobTrials {
   }
 
   /** ClickHouse stores the block, but the response is lost. */
-  private static void blockRebuilt(TrialDatabase database, Pings pings, boolean mutated)
+  private static void blockRebuilt(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     Sink<EncodedEvent> sink =
         mutated ? MutantSink.rebuildingBlocks(atLeastOnce(database)) : database.sink().build();
@@ -106,7 +106,7 @@ final class JobTrials {
    * The response to an insert is lost, so the sink sends the block again. The view is created while
    * the job runs, because the sink would reject it at its start.
    */
-  private static void naiveView(TrialDatabase database, Pings pings, boolean mutated)
+  private static void naiveView(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), database.sink().build(), null)) {
       task.read(pings.events(EVENTS));

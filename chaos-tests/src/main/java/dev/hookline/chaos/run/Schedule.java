@@ -17,7 +17,7 @@ import java.util.Set;
  * @param brokers the number of brokers that the stack needs: 1 or 3
  * @param minTraffic the traffic also continues until the last fault is healed
  */
-public record Schedule(long seed, int brokers, List<Step> steps, Duration minTraffic) {
+public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duration minTraffic) {
 
   /** The last two seeds of each cycle run on three brokers. */
   private static final int CYCLE = 25;
@@ -53,7 +53,7 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
         threeBrokers ? PipelineFault.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
     int faults = faultCount(random.nextDouble());
     int startMillis = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
-    List<Step> steps = new ArrayList<>();
+    List<ScheduleStep> steps = new ArrayList<>();
     List<Fault> concurrent = new ArrayList<>(List.of(fault(first, startMillis, random)));
     for (int i = 1; i < faults; i++) {
       FaultKind next = order.get(random.nextInt(order.size()));
@@ -62,12 +62,12 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
           && next.canRunWith(concurrent.get(0).kind())) {
         concurrent.add(fault(next, startMillis, random));
       } else {
-        steps.add(new Step(concurrent, random.nextDouble() < P_AWAIT_RECOVERY));
+        steps.add(new ScheduleStep(concurrent, random.nextDouble() < P_AWAIT_RECOVERY));
         startMillis += GAP_MILLIS + random.nextInt(GAP_MILLIS);
         concurrent = new ArrayList<>(List.of(fault(next, startMillis, random)));
       }
     }
-    steps.add(new Step(concurrent, true));
+    steps.add(new ScheduleStep(concurrent, true));
     return new Schedule(seed, threeBrokers ? 3 : 1, steps, MIN_TRAFFIC);
   }
 
@@ -78,12 +78,12 @@ public record Schedule(long seed, int brokers, List<Step> steps, Duration minTra
 
   /** Returns this schedule without the given kinds. */
   public Schedule without(Set<FaultKind> kinds) {
-    List<Step> remaining = new ArrayList<>();
-    for (Step step : steps) {
+    List<ScheduleStep> remaining = new ArrayList<>();
+    for (ScheduleStep step : steps) {
       List<Fault> faults =
           step.faults().stream().filter(fault -> !kinds.contains(fault.kind())).toList();
       if (!faults.isEmpty()) {
-        remaining.add(new Step(faults, step.awaitRecovery()));
+        remaining.add(new ScheduleStep(faults, step.awaitRecovery()));
       }
     }
     return new Schedule(seed, brokers, remaining, minTraffic);

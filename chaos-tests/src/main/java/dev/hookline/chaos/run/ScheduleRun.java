@@ -124,7 +124,7 @@ final class ScheduleRun {
   private void injectFaults(Instant start) throws InterruptedException {
     Nemesis nemesis = new Nemesis(stack, log, losses::add);
     boolean recovered = true;
-    for (Step step : schedule.steps()) {
+    for (ScheduleStep step : schedule.steps()) {
       sleepUntil(start.plus(step.faults().get(0).delay()));
       List<FaultResult> faults = nemesis.run(step.faults());
       faults.forEach(this::record);

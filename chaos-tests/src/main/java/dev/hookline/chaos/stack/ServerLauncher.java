@@ -12,9 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/**
- * Writes the settings of the gateways and of the worker, and starts them.
- */
+/** Writes the settings of the gateways and of the worker, and starts them. */
 final class ServerLauncher {
 
   private static final String GATEWAY_SETTINGS =

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A reader's terminal, in a directory that has the data directory {@code .hookline}, and a link to the
- * archive's {@code hookline}. It runs the {@code sh} blocks of a guide against the stack of that
- * directory.
+ * A reader's terminal, in a directory that has the data directory {@code .hookline}, and a link to
+ * the archive's {@code hookline}. It runs the {@code sh} blocks of a guide against the stack of
+ * that directory.
  *
  * <ul>
  *   <li>Every command must succeed. Variables and functions stay for the next block.

@@ -52,7 +52,7 @@ class ScheduleTest {
   @Test
   void concurrentFaultsShareNoResource() {
     for (Schedule schedule : hundred()) {
-      for (Step step : schedule.steps()) {
+      for (ScheduleStep step : schedule.steps()) {
         if (step.faults().size() == 2) {
           assertThat(step.faults().get(0).kind().canRunWith(step.faults().get(1).kind()))
               .as("%s", schedule)

@@ -37,7 +37,8 @@ final class ShortSchedules {
 
   /** Returns a schedule in which the job recovers from each fault before the next one starts. */
   static Schedule inSequence(long seed, FaultKind... kinds) {
-    List<Step> steps = Stream.of(kinds).map(kind -> new Step(List.of(fault(kind)), true)).toList();
+    List<ScheduleStep> steps =
+        Stream.of(kinds).map(kind -> new ScheduleStep(List.of(fault(kind)), true)).toList();
     return new Schedule(
         seed, List.of(kinds).contains(PipelineFault.KILL_LEADER) ? 3 : 1, steps, MIN_TRAFFIC);
   }
@@ -45,7 +46,7 @@ final class ShortSchedules {
   /** Returns a schedule with up to three faults at a time, and no wait for the job's recovery. */
   static Schedule overlapping(long seed, List<FaultKind> kinds) {
     List<FaultKind> remaining = new ArrayList<>(kinds);
-    List<Step> steps = new ArrayList<>();
+    List<ScheduleStep> steps = new ArrayList<>();
     while (!remaining.isEmpty()) {
       List<FaultKind> concurrent = new ArrayList<>();
       for (FaultKind kind : remaining) {
@@ -54,7 +55,7 @@ final class ShortSchedules {
         }
       }
       remaining.removeAll(concurrent);
-      steps.add(new Step(concurrent.stream().map(ShortSchedules::fault).toList(), false));
+      steps.add(new ScheduleStep(concurrent.stream().map(ShortSchedules::fault).toList(), false));
     }
     return new Schedule(seed, 1, steps, MIN_TRAFFIC);
   }

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
-/** {@code hookline up --with outbox} as a child process, with the settings in its data directory. */
+/**
+ * {@code hookline up --with outbox} as a child process, with the settings in its data directory.
+ */
 public final class RunningStack implements AutoCloseable {
   public static final Duration TIMEOUT = Duration.ofMinutes(6);
   public static final String CLASS_PATH = System.getProperty("java.class.path");

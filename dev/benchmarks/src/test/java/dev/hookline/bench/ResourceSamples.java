@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Appends what a stack holds to {@code samples.tsv} in its data directory: the round, a name and a value. */
+/**
+ * Appends what a stack holds to {@code samples.tsv} in its data directory: the round, a name and a
+ * value.
+ */
 record ResourceSamples(Path home) {
   private static final Set<String> WITHOUT_JAVA_HEAP = Set.of("clickhouse", "redis", "postgres");
   private static final int MAX_FOLDER_DEPTH = 3;
@@ -25,7 +28,10 @@ record ResourceSamples(Path home) {
     Files.writeString(home.resolve("samples.tsv"), line, CREATE, APPEND);
   }
 
-  /** Samples the folders of the data directory, the given processes, and this process as their supervisor. */
+  /**
+   * Samples the folders of the data directory, the given processes, and this process as their
+   * supervisor.
+   */
   void addAll(int round, List<ManagedService> processes) throws IOException, InterruptedException {
     addProcess(round, "supervisor", ProcessHandle.current().pid());
     for (ManagedService process : processes) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A manual experiment that the build does not run. It looks for whatever grows with the uptime, and
- * writes {@code target/soak/samples.tsv}. The stack has the outbox, an alert for each event, and an
+ * writes {@code target/soak/samples.tsv}. The stack has the outbox, an alert for each event, and a
  * derived table. In the first round each checkpoint gets one event. In the other rounds each tenth
  * checkpoint does.
  */
@@ -58,7 +58,7 @@ class SoakExperiment {
   @Test
   void anIdleCheckpointDoesNotGrow() throws Exception {
     FileTree.delete(HOME);
-    List<Deliveries.Body> bodies = Deliveries.averaging(8_500).bodies();
+    List<DeliveryFactory.Body> bodies = DeliveryFactory.averaging(8_500).bodies();
     ResourceSamples samples = new ResourceSamples(HOME);
     List<Double> idleKilobytes = new ArrayList<>();
     try (Receiver receiver = new Receiver();
@@ -115,7 +115,8 @@ class SoakExperiment {
   }
 
   /** Returns the kilobytes that Flink's processes wrote for the round's median checkpoint. */
-  private double runRound(Supervisor stack, List<Deliveries.Body> bodies, int checkpointsPerEvent)
+  private double runRound(
+      Supervisor stack, List<DeliveryFactory.Body> bodies, int checkpointsPerEvent)
       throws IOException, InterruptedException {
     WebhookSender sender = new WebhookSender(stack.installation());
     List<Double> kilobytes = new ArrayList<>();
@@ -123,7 +124,7 @@ class SoakExperiment {
       long previousCheckpoint = checkpoint;
       long previousBytes = writtenByFlink(stack);
       if (i % checkpointsPerEvent == 0) {
-        Deliveries.Body body = bodies.get(events++ % bodies.size());
+        DeliveryFactory.Body body = bodies.get(events++ % bodies.size());
         sender.send(body.eventType(), UUID.randomUUID().toString(), body.bytes());
       }
       awaitCheckpoint();

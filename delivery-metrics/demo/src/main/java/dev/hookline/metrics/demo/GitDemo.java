@@ -23,7 +23,7 @@ import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.simulator.demo.Demo;
-import dev.hookline.simulator.demo.DemoText;
+import dev.hookline.simulator.demo.DemoPrinter;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -157,7 +157,7 @@ final class GitDemo {
     String query =
         "/?org=%s&repo=%s&from=%s&to=%s"
             .formatted(filter.org(), URLEncoder.encode(filter.repo(), UTF_8), from, to);
-    DemoText.nextSteps(
+    DemoPrinter.nextSteps(
         terminal, commands, installation.console().map(page -> page.resolve(query)), exit);
   }
 }

@@ -1,11 +1,11 @@
 package dev.hookline.bench.gateway;
 
-import static dev.hookline.bench.gateway.Load.UNLIMITED;
+import static dev.hookline.bench.gateway.LoadGenerator.UNLIMITED;
 
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
-import dev.hookline.bench.Deliveries;
-import dev.hookline.bench.gateway.Load.Result;
+import dev.hookline.bench.DeliveryFactory;
+import dev.hookline.bench.gateway.LoadGenerator.Result;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.kafka.KafkaConfig;
@@ -95,7 +95,7 @@ public final class GatewayBench extends Benchmark {
           () -> Health.ofHttp(bareServer, "/").state() == Health.State.NOT_READY,
           TIMEOUT);
       try (ServerProcess started = startGateway(directory);
-          var producer = Deliveries.producer(stack.kafka().bootstrapServers())) {
+          var producer = DeliveryFactory.producer(stack.kafka().bootstrapServers())) {
         gateway = started;
         compare(2, warmUpSeconds, producer);
         compare(20, warmUpSeconds / 6, producer);
@@ -111,14 +111,15 @@ public final class GatewayBench extends Benchmark {
 
   private void compare(int kilobytes, int warmUpTime, KafkaProducer<byte[], byte[]> producer)
       throws IOException, InterruptedException {
-    Deliveries deliveries = Deliveries.near(kilobytes * 1000);
+    DeliveryFactory deliveries = DeliveryFactory.near(kilobytes * 1000);
     String size = kilobytes + " kB ";
     report.add(size + "bodies, bytes", deliveries.averageBytes());
     Path requests = stack.directory().root();
     Wrk.writeRequests(deliveries, SECRET, requests);
-    Load toBareServer = new Wrk("http://127.0.0.1:" + barePort + GITHUB_PATH, SCRIPT, requests);
-    Load toKafka = new ProducerLoad(producer, deliveries);
-    Load toGateway = new Wrk(gateway.endpoint() + GITHUB_PATH, SCRIPT, requests);
+    LoadGenerator toBareServer =
+        new Wrk("http://127.0.0.1:" + barePort + GITHUB_PATH, SCRIPT, requests);
+    LoadGenerator toKafka = new ProducerLoad(producer, deliveries);
+    LoadGenerator toGateway = new Wrk(gateway.endpoint() + GITHUB_PATH, SCRIPT, requests);
 
     progress(size + "(a) bare HTTP server");
     warmUp(toBareServer, warmUpTime);
@@ -168,7 +169,7 @@ public final class GatewayBench extends Benchmark {
   }
 
   /** Alternates between both sources, because the machine's speed drifts. */
-  private void compareCustom(String size, Load github, Load custom)
+  private void compareCustom(String size, LoadGenerator github, LoadGenerator custom)
       throws IOException, InterruptedException {
     warmUp(custom, 2 * seconds);
     double githubRates = 0;
@@ -182,12 +183,12 @@ public final class GatewayBench extends Benchmark {
   }
 
   /** The requests that the last run left in flight would exceed the gateway's limit. */
-  private double rateOnceIdle(Load load) throws IOException, InterruptedException {
+  private double rateOnceIdle(LoadGenerator load) throws IOException, InterruptedException {
     Polling.await("the gateway to be idle", TIMEOUT).until(() -> metric("in_flight_requests") == 0);
     return load.run(UNLIMITED, Math.max(1, seconds / ROUNDS)).perSecond();
   }
 
-  private double rateWithoutSyncing(Load load) throws IOException, InterruptedException {
+  private double rateWithoutSyncing(LoadGenerator load) throws IOException, InterruptedException {
     KafkaConfig kafka = new KafkaConfig(stack.kafka().bootstrapServers(), KafkaAccess.NONE);
     TopicSetup.apply(kafka, /* sync= */ false);
     warmUp(load, seconds);
@@ -200,7 +201,7 @@ public final class GatewayBench extends Benchmark {
    * Alternates between full and light load. Under constant overload the JIT compiler gets hardly
    * any CPU. A light load takes other paths, which must not be compiled during the measurement.
    */
-  private void warmUp(Load load, int minSeconds) throws IOException, InterruptedException {
+  private void warmUp(LoadGenerator load, int minSeconds) throws IOException, InterruptedException {
     long start = System.nanoTime();
     while (secondsSince(start) < minSeconds) {
       double maxRate = load.run(UNLIMITED, 1).perSecond();

@@ -1,7 +1,7 @@
 package dev.hookline.bench.gateway;
 
 import dev.hookline.bench.Benchmark;
-import dev.hookline.bench.Deliveries;
+import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.clients.HooklineException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,12 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /** The baseline for Kafka: a bare producer. A latency starts when its record was due. */
-final class ProducerLoad implements Load {
+final class ProducerLoad implements LoadGenerator {
 
   private final KafkaProducer<byte[], byte[]> producer;
-  private final Deliveries deliveries;
+  private final DeliveryFactory deliveries;
 
-  ProducerLoad(KafkaProducer<byte[], byte[]> producer, Deliveries deliveries) {
+  ProducerLoad(KafkaProducer<byte[], byte[]> producer, DeliveryFactory deliveries) {
     this.producer = producer;
     this.deliveries = deliveries;
   }

@@ -3,7 +3,7 @@ package dev.hookline.bench.gateway;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.bench.Deliveries;
+import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.HubSignature;
@@ -20,7 +20,7 @@ import java.util.UUID;
  * Posts signed deliveries with wrk. The load shares its cores with the server, so it must cost
  * little. A limited rate is approximate: each connection pauses between its requests.
  */
-final class Wrk implements Load {
+final class Wrk implements LoadGenerator {
 
   private static final String HEADERS =
       """
@@ -46,10 +46,10 @@ final class Wrk implements Load {
   }
 
   /** Writes one file for each body, with the request from its second header on. */
-  static void writeRequests(Deliveries deliveries, Secret secret, Path directory)
+  static void writeRequests(DeliveryFactory deliveries, Secret secret, Path directory)
       throws IOException {
     int number = 1;
-    for (Deliveries.Body body : deliveries.bodies()) {
+    for (DeliveryFactory.Body body : deliveries.bodies()) {
       Path file = directory.resolve("request-" + number++);
       String signature = HubSignature.sign(body.bytes(), secret);
       Files.writeString(

@@ -3,7 +3,7 @@ package dev.hookline.bench.job;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
-import dev.hookline.bench.Deliveries;
+import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
 import dev.hookline.clients.HooklineException;
@@ -58,7 +58,7 @@ public final class PipelineBench extends Benchmark {
   private int events = 600_000;
 
   private ServerGroup stack;
-  private Deliveries deliveries;
+  private DeliveryFactory deliveries;
   private Installation installation;
 
   /** Counts the records that checkpoints cover. The sink's limit keeps its inserts close behind. */
@@ -68,7 +68,7 @@ public final class PipelineBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 50_000);
 
-    deliveries = Deliveries.averaging(BODY_BYTES);
+    deliveries = DeliveryFactory.averaging(BODY_BYTES);
     report.add("bodies, bytes", deliveries.averageBytes());
     try (ServerGroup servers =
         ServerGroup.builder(directory.root(), DIST)
@@ -103,7 +103,7 @@ public final class PipelineBench extends Benchmark {
       }
       failover(flink);
       progress("audit");
-      AuditCost.measure(installation, report);
+      AuditTimer.measure(installation, report);
       rebuild(jobRate);
     }
   }
@@ -173,7 +173,7 @@ public final class PipelineBench extends Benchmark {
 
   private void append(int count) {
     progress("writing " + count + " records");
-    try (var producer = Deliveries.producer(installation.kafka().bootstrapServers())) {
+    try (var producer = DeliveryFactory.producer(installation.kafka().bootstrapServers())) {
       for (int number = 0; number < count; number++) {
         // If a send fails, no job reaches the end of the backlog, and the benchmark fails.
         var unused = producer.send(deliveries.record(number));

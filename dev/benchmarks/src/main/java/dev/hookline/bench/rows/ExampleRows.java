@@ -42,7 +42,7 @@ public final class ExampleRows {
     List<NormalizedEvent> events = new ArrayList<>();
     for (GitHubExample example : GitHubExample.all()) {
       byte[] body = example.json().getBytes(UTF_8);
-      events.add(Events.normalize(identity, example.eventType(), body, FIRST, 0));
+      events.add(EventFactory.normalize(identity, example.eventType(), body, FIRST, 0));
     }
     return new ExampleRows(events);
   }

@@ -1,6 +1,6 @@
 package dev.hookline.bench.sink;
 
-import dev.hookline.bench.rows.Blocks;
+import dev.hookline.bench.rows.BlockSealer;
 import dev.hookline.bench.rows.ExampleRows;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
@@ -31,8 +31,9 @@ final class ClientWorkload implements Workload {
   @Override
   public void start() {
     ExampleRows rows = ExampleRows.load();
-    Blocks source =
-        new Blocks(LongStream.range(0, PREPARED_ROWS).mapToObj(rows::row), BlockLimits.DEFAULT);
+    BlockSealer source =
+        new BlockSealer(
+            LongStream.range(0, PREPARED_ROWS).mapToObj(rows::row), BlockLimits.DEFAULT);
     List<SealedBlock> blocks = Stream.generate(source::next).takeWhile(Objects::nonNull).toList();
     sender = new FutureTask<>(() -> send(blocks));
     new Thread(sender, "sender").start();

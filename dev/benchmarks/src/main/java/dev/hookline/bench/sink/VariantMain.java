@@ -65,10 +65,10 @@ final class VariantMain {
     return switch (task.variant()) {
       case CLIENT -> new ClientWorkload(task);
       case EXACTLY_ONCE_1S, EXACTLY_ONCE_5S ->
-          dataStream(Sinks.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
-      case AT_LEAST_ONCE -> dataStream(Sinks.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
-      case SQL_1S -> new FlinkWorkload(task, events -> Sinks.insertWithSql(task, events));
-      case JDBC -> new FlinkWorkload(task, events -> Sinks.insertWithJdbc(task, events));
+          dataStream(SinkFactory.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
+      case AT_LEAST_ONCE -> dataStream(SinkFactory.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
+      case SQL_1S -> new FlinkWorkload(task, events -> SinkFactory.insertWithSql(task, events));
+      case JDBC -> new FlinkWorkload(task, events -> SinkFactory.insertWithJdbc(task, events));
     };
   }
 

@@ -112,8 +112,8 @@ public final class AnalyticsBench extends Benchmark {
       // After the deployments, so that the facts have new parts, as they have on a working day.
       progress("reading the pages and the search");
       measureFindings(stack.clickHouse().pid());
-      new PageTimes(installation.console().orElseThrow(), report).measure();
-      new ReadTimes(analyst, report).measure();
+      new PageTimer(installation.console().orElseThrow(), report).measure();
+      new ReadTimer(analyst, report).measure();
       measureIdle(stack.clickHouse().pid());
       measureMonorepo(probe, GcLog.start(worker.pid(), directory.log("worker-gc")));
       DeploymentProbe monorepoProbe = new DeploymentProbe(List.of(monorepo), sender, analyst);

@@ -1,7 +1,7 @@
 package dev.hookline.metrics.trials.bench;
 
 import dev.hookline.bench.WebhookSender;
-import dev.hookline.bench.rows.Blocks;
+import dev.hookline.bench.rows.BlockSealer;
 import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -95,7 +95,7 @@ final class GeneratedHistory {
             .size(SEED_PEOPLE, SEED_REPOSITORIES)
             .events(count, JOBS_PER_BUILD);
     try (ObjectInserter objects = new ObjectInserter(writer, ORG, SEED_PREFIX)) {
-      Blocks blocks = new Blocks(history.webhooks().map(objects::add), BLOCK_LIMITS);
+      BlockSealer blocks = new BlockSealer(history.webhooks().map(objects::add), BLOCK_LIMITS);
       for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
         events.insert(SEED_PREFIX + EventRows.TABLE, block.token().toString(), block.frame());
       }

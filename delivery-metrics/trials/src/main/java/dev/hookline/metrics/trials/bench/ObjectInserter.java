@@ -1,6 +1,6 @@
 package dev.hookline.metrics.trials.bench;
 
-import dev.hookline.bench.rows.Events;
+import dev.hookline.bench.rows.EventFactory;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ModelObject;
@@ -32,7 +32,7 @@ final class ObjectInserter implements AutoCloseable {
   NormalizedEvent add(Webhook webhook) {
     EventIdentity identity = new EventIdentity(org, webhook.source(), webhook.deliveryId());
     NormalizedEvent event =
-        Events.normalize(
+        EventFactory.normalize(
             identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);
     for (ModelObject object : event.objects()) {
       ObjectTable table = tables.get(ObjectTypes.of(object));

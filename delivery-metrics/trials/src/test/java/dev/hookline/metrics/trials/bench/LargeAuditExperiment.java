@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.hookline.bench.Deliveries;
+import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
@@ -162,7 +162,7 @@ class LargeAuditExperiment {
   }
 
   private static void produce(Installation installation) {
-    try (var producer = Deliveries.producer(installation.kafka().bootstrapServers())) {
+    try (var producer = DeliveryFactory.producer(installation.kafka().bootstrapServers())) {
       for (int number = 0; number < RECORDS; number++) {
         String id = ContentHash.of(Integer.toString(number).getBytes(UTF_8)).substring(0, 36);
         byte[] body =

@@ -83,7 +83,7 @@ public final class Demo {
   /** Only sends and checks: starts and kills nothing. Returns the exit code. */
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
-    DemoText.proof(terminal, report);
+    DemoPrinter.proof(terminal, report);
     if (report.exitCode() == 0 && installation.worker().isPresent()) {
       plugin.awaitResults(installation, terminal);
     }
@@ -104,9 +104,9 @@ public final class Demo {
               stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
       DemoReport report = sendAndCheck(installation, kill);
       plugin.awaitResults(installation, terminal);
-      DemoText.proof(terminal, report);
+      DemoPrinter.proof(terminal, report);
       plugin.printResults(installation, terminal);
-      DemoText.nextSteps(terminal, plugin.commandsToTry(), installation.console(), exit);
+      DemoPrinter.nextSteps(terminal, plugin.commandsToTry(), installation.console(), exit);
       terminal.result(report.json());
       if (!exit) {
         stack.awaitClosed();

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Normalizes bodies as the job does. */
-public final class Events {
+public final class EventFactory {
 
   private static final WebhookNormalizer NORMALIZER =
       new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
 
-  private Events() {}
+  private EventFactory() {}
 
   /** Returns the event of a body, which must be readable. */
   public static NormalizedEvent normalize(

@@ -8,4 +8,4 @@ import java.util.List;
  *
  * @param awaitRecovery if false, the next step may hit the job's recovery from this one
  */
-public record Step(List<Fault> faults, boolean awaitRecovery) {}
+public record ScheduleStep(List<Fault> faults, boolean awaitRecovery) {}

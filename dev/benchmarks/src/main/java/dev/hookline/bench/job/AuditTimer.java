@@ -9,9 +9,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Measures an audit. It also proves that the measured job lost and repeated no event. */
-final class AuditCost {
+final class AuditTimer {
 
-  private AuditCost() {}
+  private AuditTimer() {}
 
   static void measure(Installation installation, Report report) throws InterruptedException {
     long start = System.nanoTime();

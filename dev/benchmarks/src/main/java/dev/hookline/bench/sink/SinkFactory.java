@@ -20,7 +20,7 @@ import org.apache.flink.table.api.TableDescriptor;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
 /** Creates the compared sinks. */
-final class Sinks {
+final class SinkFactory {
   /** About the rows of a full block of this project's sink. */
   private static final Map<RowSize, Integer> JDBC_BATCH_ROWS =
       Map.of(RowSize.LARGE, 1000, RowSize.SMALL, 50_000);
@@ -33,7 +33,7 @@ final class Sinks {
 
   private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
 
-  private Sinks() {}
+  private SinkFactory() {}
 
   static Sink<NormalizedEvent> clickHouse(VariantTask task, DeliveryMode mode) {
     return ClickHouseSink.<NormalizedEvent>builder()

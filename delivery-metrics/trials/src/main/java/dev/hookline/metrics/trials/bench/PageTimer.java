@@ -21,7 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** Measures whole pages. It sends the console the requests of app.js, in the same order. */
-final class PageTimes {
+final class PageTimer {
   private static final int GOAL_MILLIS = 1_000;
   private static final int BROWSER_CONNECTIONS = 6;
   private static final String THREE_MONTHS = "from=2025-12-01&to=2026-03-01";
@@ -29,7 +29,7 @@ final class PageTimes {
   private final URI console;
   private final Report report;
 
-  PageTimes(URI console, Report report) {
+  PageTimer(URI console, Report report) {
     this.console = console;
     this.report = report;
   }
@@ -51,7 +51,7 @@ final class PageTimes {
     Map<String, Double> lastMillis = new ConcurrentHashMap<>();
     try {
       double millis =
-          ReadTimes.medianMillis(
+          ReadTimer.medianMillis(
               () -> batches.forEach(batch -> sendAll(batch, connections, lastMillis)));
       Map.Entry<String, Double> slowest =
           Collections.max(lastMillis.entrySet(), Map.Entry.comparingByValue());

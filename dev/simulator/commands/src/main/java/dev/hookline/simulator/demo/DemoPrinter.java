@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Prints the end of a demo. With {@code --json} it goes to stderr. */
-public final class DemoText {
+public final class DemoPrinter {
 
-  private DemoText() {}
+  private DemoPrinter() {}
 
   /** Prints what was sent and counted. If the demo did not pass, also prints the whole report. */
   static void proof(Terminal terminal, DemoReport report) {

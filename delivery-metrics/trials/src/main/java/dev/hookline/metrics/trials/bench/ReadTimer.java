@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Measures the search, the latest events, and the pages of single objects. */
-final class ReadTimes {
+final class ReadTimer {
   private static final int RUNS = 5;
   private static final int LOOKUP_GOAL_MILLIS = 150;
   private static final int EVENTS_GOAL_MILLIS = 300;
@@ -54,7 +54,7 @@ final class ReadTimes {
   private final ClickHouseClient analyst;
   private final Report report;
 
-  ReadTimes(ClickHouseClient analyst, Report report) {
+  ReadTimer(ClickHouseClient analyst, Report report) {
     this.analyst = analyst;
     this.report = report;
   }

@@ -31,20 +31,20 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Deliveries with GitHub's published example bodies, moved to yesterday. Each is a new event. */
-public final class Deliveries {
+public final class DeliveryFactory {
   private static final int NEAREST_EXAMPLES = 16;
   private final List<Body> bodies;
 
   /** One of the examples. */
   public record Body(String eventType, byte[] bytes, String contentHash) {}
 
-  private Deliveries(List<Body> bodies) {
+  private DeliveryFactory(List<Body> bodies) {
     this.bodies = bodies;
   }
 
   /** Returns the 16 examples whose size is nearest to the given one. */
-  public static Deliveries near(int bytes) {
-    return new Deliveries(
+  public static DeliveryFactory near(int bytes) {
+    return new DeliveryFactory(
         examples().stream()
             .sorted(Comparator.comparingInt(body -> Math.abs(body.bytes.length - bytes)))
             .limit(NEAREST_EXAMPLES)
@@ -52,9 +52,9 @@ public final class Deliveries {
   }
 
   /** Returns all examples, with the smaller ones repeated until the average has the given size. */
-  public static Deliveries averaging(int bytes) {
+  public static DeliveryFactory averaging(int bytes) {
     List<Body> bodies = new ArrayList<>(examples());
-    Deliveries deliveries = new Deliveries(bodies);
+    DeliveryFactory deliveries = new DeliveryFactory(bodies);
     for (int i = 0; deliveries.averageBytes() > bytes; i++) {
       if (bodies.get(i).bytes.length < bytes) {
         bodies.add(bodies.get(i));

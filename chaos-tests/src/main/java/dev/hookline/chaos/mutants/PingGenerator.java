@@ -24,7 +24,7 @@ import java.util.Random;
 import java.util.UUID;
 
 /** Generates GitHub pings, which credit no person, and records a history for them. */
-final class Pings {
+final class PingGenerator {
 
   private static final String ORG = "acme";
   private static final WebhookNormalizer NORMALIZER =
@@ -35,7 +35,7 @@ final class Pings {
   private final List<DeliverySpec> specs = new ArrayList<>();
   private final List<Attempt> attempts = new ArrayList<>();
 
-  Pings(Random random) {
+  PingGenerator(Random random) {
     this.random = random;
   }
 

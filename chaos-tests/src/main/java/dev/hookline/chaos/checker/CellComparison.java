@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Compares the cells of aggregates. */
-final class Cells {
+final class CellComparison {
 
   private static final double RELATIVE_TOLERANCE = 1e-9;
 
-  private Cells() {}
+  private CellComparison() {}
 
   /** Returns the keys of all maps, once each and in a stable order. */
   static <K> List<K> keys(List<Map<K, ?>> maps) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Seals events into blocks with the sink's code. */
-public final class Blocks {
+public final class BlockSealer {
 
   private final Iterator<NormalizedEvent> events;
   private final BlockAssembler assembler;
@@ -26,7 +26,7 @@ public final class Blocks {
   private final Queue<SealedBlock> sealed = new ArrayDeque<>();
 
   /** Reads the events only as blocks are requested. */
-  public Blocks(Stream<NormalizedEvent> events, BlockLimits limits) {
+  public BlockSealer(Stream<NormalizedEvent> events, BlockLimits limits) {
     this.events = events.iterator();
     this.assembler =
         new BlockAssembler(

@@ -3,7 +3,7 @@ package dev.hookline.bench.gateway;
 import java.io.IOException;
 
 /** Sends deliveries to a system under test. One failed request ends the benchmark. */
-interface Load {
+interface LoadGenerator {
 
   int MAX_IN_FLIGHT = 512;
 
