@@ -19,6 +19,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId></dependency>
+    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>

@@ -1,5 +1,6 @@
 package dev.hookline.cli;
 
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.util.List;
@@ -36,6 +37,12 @@ public interface CliPlugin {
   default Optional<JobControl> localJob(CliContext context) {
     return Optional.empty();
   }
+
+  /**
+   * Runs after a command has changed stored objects, as {@code rebuild} and {@code erase} do. An
+   * application waits here until its own results show the change, and tells the user.
+   */
+  default void afterObjectsChanged(Installation installation, Terminal terminal) {}
 
   /** Loads the plugins on the class path. */
   static List<CliPlugin> all() {

@@ -1,5 +1,7 @@
 package dev.hookline.cli.command;
 
+
+import dev.hookline.cli.CliPlugin;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Progress;
@@ -7,7 +9,6 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.factstore.FactProgress;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.RemainingNameCollector;
@@ -99,7 +100,7 @@ public final class EraseCommand extends JsonCommand {
       terminal.print(
           "Kafka keeps its records until they expire, and older backups until you delete them. Back up %s apart from ClickHouse."
               .formatted(installation.erasure().directory().orElseThrow()));
-      FactsWait.run(installation, terminal, FactProgress.ALL);
+      CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
       terminal.result(toJson(person, preview, rows).put("erased", true));
       return ExitCode.OK;
     }

@@ -1,5 +1,7 @@
 package dev.hookline.cli.command;
 
+
+import dev.hookline.cli.CliPlugin;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -8,7 +10,6 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.JobBarrier;
-import dev.hookline.factstore.FactProgress;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
@@ -73,7 +74,7 @@ public final class RebuildCommand extends JsonCommand {
           "%d payloads are unreadable for their provider; their objects are kept. Examples: %s"
               .formatted(result.unreadable(), String.join(", ", result.unreadableExamples())));
     }
-    FactsWait.run(installation, terminal, FactProgress.ALL);
+    CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
     terminal.result(
         JsonNodeFactory.instance
             .objectNode()

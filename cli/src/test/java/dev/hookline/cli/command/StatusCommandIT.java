@@ -15,23 +15,11 @@ import org.junit.jupiter.api.Test;
 class StatusCommandIT extends ImportingInstallation {
 
   @Test
-  void textAndJsonNameOnlyTheOrganisationThatIsBehind() throws IOException {
-    lines("TRUNCATE TABLE fact_progress");
-    lines(
-        """
-        INSERT INTO fact_progress (org, current_at)
-        VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00'), ('quiet', '2100-01-01 00:00:00')""");
+  void textAndJsonHaveTheSameVerdictOnTheData() throws IOException {
+    JsonNode data = new ObjectMapper().readTree(status("status", "--json")).get("data");
 
-    assertThat(status("status"))
-        .containsPattern("current until 2026-01-05T10:00:00Z, .+ ago; organisations behind: 1\n")
-        .containsPattern(
-            "The metrics of busy are .+ behind: they may lack events since 2026-01-05T10:00:00Z")
-        .doesNotContain("quiet");
-    JsonNode json = new ObjectMapper().readTree(status("status", "--json"));
-    assertThat(json.get("facts_behind").toString())
-        .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");
-    assertThat(json.get("facts_current_at").asText()).isEqualTo("2026-01-05T10:00:00Z");
-    assertThat(json.get("problems").toString()).contains("The metrics of busy are");
+    assertThat(data.get("level").asText()).isEqualTo("bad");
+    assertThat(status("status")).contains("data        " + data.get("title").asText());
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.FactsWait;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.ApiOptions;
-import dev.hookline.cli.command.FactsWait;
 import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;

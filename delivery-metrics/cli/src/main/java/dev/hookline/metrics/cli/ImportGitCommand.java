@@ -5,7 +5,6 @@ import static dev.hookline.clients.JsonObjects.object;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.FactsWait;
 import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;

@@ -1,6 +1,9 @@
 package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.factstore.FactProgress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
 import dev.hookline.metrics.cli.connect.ConnectWithImport;
@@ -38,5 +41,10 @@ public final class MetricsCliPlugin implements CliPlugin {
     return Files.isDirectory(rules)
         ? context.withDefault("HOOKLINE_APPLICATION_RULES", rules.toString())
         : context;
+  }
+
+  @Override
+  public void afterObjectsChanged(Installation installation, Terminal terminal) {
+    FactsWait.run(installation, terminal, FactProgress.ALL);
   }
 }

@@ -1,4 +1,6 @@
-package dev.hookline.cli.command;
+package dev.hookline.metrics.cli;
+
+import dev.hookline.cli.command.StoredEventsWait;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -11,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Tells the user whether the metrics show a change of objects or of a catalog. */
-public final class FactsWait {
+final class FactsWait {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -25,12 +27,12 @@ public final class FactsWait {
    *
    * @param org the organisation that has changed, or {@link FactProgress#ALL}
    */
-  public static void run(Installation installation, Terminal terminal, String org) {
+  static void run(Installation installation, Terminal terminal, String org) {
     await(installation, terminal, org, TIMEOUT);
   }
 
   /** Waits for the job to write the imported events, and then for the worker, if it runs. */
-  public static void afterImport(Installation installation, Terminal terminal, String org)
+  static void afterImport(Installation installation, Terminal terminal, String org)
       throws InterruptedException {
     StoredEventsWait.run(installation, terminal);
     await(installation, terminal, org, TIMEOUT_AFTER_IMPORT);

@@ -1,0 +1,60 @@
+package dev.hookline.metrics.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.command.ImportingInstallation;
+import dev.hookline.clients.ExitCode;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What the delivery metrics add to the pipeline's commands. No worker runs. */
+class PipelineCommandsIT extends ImportingInstallation {
+
+  @Test
+  void theStatusNamesOnlyTheOrganisationThatIsBehind() throws IOException {
+    lines("TRUNCATE TABLE fact_progress");
+    lines(
+        """
+        INSERT INTO fact_progress (org, current_at)
+        VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00'), ('quiet', '2100-01-01 00:00:00')""");
+
+    assertThat(command("status").out())
+        .containsPattern("current until 2026-01-05T10:00:00Z, .+ ago; organisations behind: 1\n")
+        .containsPattern(
+            "The metrics of busy are .+ behind: they may lack events since 2026-01-05T10:00:00Z")
+        .doesNotContain("quiet");
+    JsonNode json = new ObjectMapper().readTree(command("status", "--json").out());
+    assertThat(json.get("facts_behind").toString())
+        .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");
+    assertThat(json.get("facts_current_at").asText()).isEqualTo("2026-01-05T10:00:00Z");
+    assertThat(json.get("problems").toString()).contains("The metrics of busy are");
+  }
+
+  @Test
+  void theAuditReportsOnTheEventsThoughTheFactsAreStuck() {
+    CommandRun audit = command("audit", "--wait", "15");
+
+    assertThat(audit.out().replaceAll(" +", " "))
+        .containsSubsequence(
+            "event audit passed: every accepted event is counted exactly once\n",
+            "fact_difference unchecked\n",
+            "the facts were not checked, and all other counts are final\n",
+            "audit failed: not settled\n");
+    assertThat(audit.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
+  void anErasureSaysThatTheMetricsDoNotShowItYet() {
+    assertThat(hookline("erase", "abbott", "--yes"))
+        .contains("The metrics do not show this yet, and no worker responds");
+  }
+
+  private CommandRun command(String... arguments) {
+    String file = home.resolve("installation.yaml").toString();
+    return CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", file), arguments);
+  }
+}
