@@ -1,7 +1,7 @@
 package dev.hookline.cli;
 
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.command.CommandFactory;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.util.List;
 import java.util.Map;

@@ -96,8 +96,7 @@ final class StatusApi {
     boolean withErrors = people == PeopleVisibility.VISIBLE;
     List<String> warnings = new ArrayList<>(status.application().warnings(org, withErrors));
     // The task's own text is not shown, because it may quote a payload.
-    if (status.workerTasks().findValuesAsText("detail").stream()
-        .anyMatch(detail -> detail.contains("the typed table "))) {
+    if (status.hasIncompleteTypedTables()) {
       warnings.add("A typed table lacks rows. 'hookline status' names it.");
     }
     return warnings;

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.status.WorkerProbe;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -87,7 +88,7 @@ public final class Worker implements AutoCloseable {
     List<ScheduledTask> tasks = new ArrayList<>(plugin.tasks(config));
     tasks.add(
         new ScheduledTask(
-            "typed-tables",
+            WorkerProbe.TYPED_TABLES_TASK,
             () -> new TypedTablesTask(config.requireWriter()),
             TypedTablesTask.INTERVAL));
     tasks.add(

@@ -1,9 +1,8 @@
 package dev.hookline.cli.command;
 
-
-import dev.hookline.cli.CliPlugin;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
@@ -93,7 +92,7 @@ public final class EraseCommand extends JsonCommand {
       try (Progress progress = terminal.progress("erase")) {
         rows = erasures.sweep(progress::setStep);
         erasures.warnings().forEach(terminal::log);
-        progress.setStep("refreshing the own tables");
+        progress.setStep("refreshing the derived tables");
         new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));

@@ -1,8 +1,7 @@
 package dev.hookline.cli.command;
 
-
-import dev.hookline.cli.CliPlugin;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline recover}. */
 @Command(
     name = "recover",
-    description = "Make all views exact again after data or state was lost.",
+    description = "Make all views correct again after data or state was lost.",
     footer = {
       "",
       "It removes no event, and deliveries may continue. If it is interrupted, run it again.",

@@ -95,7 +95,8 @@ public final class HttpServers {
   private static void checkToken(Context request, Optional<String> authorization) {
     if (!OPEN_PATHS.contains(request.path()) && !isAuthorized(request, authorization)) {
       request.header("WWW-Authenticate", "Bearer");
-      throw new UnauthorizedResponse("Send credentials/admin-token of the home as a bearer token.");
+      throw new UnauthorizedResponse(
+          "Send credentials/admin-token of the data directory as a bearer token.");
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The messages of one destination. Any number of senders may use it at once; only PostgreSQL's
  * clock counts.
  */
-public record DestinationQueue(OutboxDatabase database, String destination) {
+public final class DestinationQueue {
   private static final ObjectReader HEADERS = new ObjectMapper().readerForMapOf(String.class);
 
   private static final String LEASE =
@@ -55,6 +55,20 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
    */
   public record Attempt(
       LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
+
+  private final OutboxDatabase database;
+  private final String destination;
+
+  /** Selects one destination's messages in the database, which the caller closes. */
+  public DestinationQueue(OutboxDatabase database, String destination) {
+    this.database = database;
+    this.destination = destination;
+  }
+
+  /** Returns the destination's name. */
+  public String destination() {
+    return destination;
+  }
 
   /**
    * Marks due messages as sending, and returns them. An abandoned message must not be sent: it

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Inserts messages. */
-public record Outbox(OutboxDatabase database) {
+public final class Outbox {
   /** A caller ends a batch when its bodies reach this size. */
   public static final int BATCH_BYTES = 4 << 20;
 
@@ -33,6 +33,18 @@ public record Outbox(OutboxDatabase database) {
       ON CONFLICT (rule, destination, org) DO UPDATE SET started_at = outbox_rule_starts.started_at
       RETURNING started_at
       """;
+
+  private final OutboxDatabase database;
+
+  /** Uses the database, which the caller closes. */
+  public Outbox(OutboxDatabase database) {
+    this.database = database;
+  }
+
+  /** Returns the connection pool, which the caller closes. */
+  public OutboxDatabase database() {
+    return database;
+  }
 
   /**
    * Commits messages in their order. A message whose id is already in the table is ignored. So is a

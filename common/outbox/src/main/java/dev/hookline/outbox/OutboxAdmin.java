@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes messages for operators, and cleans the table. */
-public record OutboxAdmin(OutboxDatabase database) {
+public final class OutboxAdmin {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String LIST =
@@ -110,6 +110,13 @@ public record OutboxAdmin(OutboxDatabase database) {
    */
   public record Backlog(
       String destination, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
+
+  private final OutboxDatabase database;
+
+  /** Uses the database, which the caller closes. */
+  public OutboxAdmin(OutboxDatabase database) {
+    this.database = database;
+  }
 
   /** The newest messages, with their history and without their bodies. */
   public List<ObjectNode> list(Selection selection, int limit) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads how far the worker has computed the facts. The analyst's client is enough. */
-public record FactProgress(ClickHouseClient clickHouse) {
+public final class FactProgress {
 
   /** What to do if the facts do not advance. */
   public static final String ADVICE =
@@ -162,6 +162,13 @@ public record FactProgress(ClickHouseClient clickHouse) {
           ? "The metrics are current until " + currentAt.truncatedTo(ChronoUnit.SECONDS) + "."
           : "No facts are computed yet.";
     }
+  }
+
+  private final ClickHouseClient clickHouse;
+
+  /** Reads through this client. */
+  public FactProgress(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
   }
 
   /** Queries the server. The reading is about all organisations. */

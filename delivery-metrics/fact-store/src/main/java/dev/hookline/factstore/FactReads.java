@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * {@link #begin}, run the query, and use its rows only if {@link #isConsistent}. The analyst's
  * client is enough.
  */
-public record FactReads(ClickHouseClient clickHouse) {
+public final class FactReads {
 
   /** Every mark of a scope has a higher version than the one before. */
   private static final String MARKS =
@@ -28,6 +28,13 @@ public record FactReads(ClickHouseClient clickHouse) {
 
   private static final String CHECKSUM =
       "SELECT sum(bitXor(row_id, version)) AS of_table FROM %s FINAL WHERE org = {org:String}";
+
+  private final ClickHouseClient clickHouse;
+
+  /** Reads through this client. */
+  public FactReads(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+  }
 
   /** Returns the value for {@link #isConsistent}, or empty while an update is under way. */
   public OptionalLong begin(String org) {

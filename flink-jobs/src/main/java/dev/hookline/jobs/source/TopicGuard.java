@@ -1,6 +1,7 @@
 package dev.hookline.jobs.source;
 
 import dev.hookline.config.Durations;
+import dev.hookline.contract.RecordLoss;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
 import dev.hookline.jobs.source.TopicInspector.TopicState;
@@ -165,6 +166,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   private void checkId(String liveId) {
     if (!liveId.equals(topicId)) {
       throw new RecordsLostException(
+          RecordLoss.READ_RECORDS_LOST,
           ("topic %s was recreated: the job's state belongs to id %s, the broker has id %s. The"
                   + " job has stopped reading. If kafka.prefix has changed, set the previous"
                   + " prefix. Otherwise, run 'hookline recover' to read the new topic")
@@ -177,11 +179,13 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     String topicPartition = topic + "/" + partition;
     if (range == null) {
       throw new RecordsLostException(
+          RecordLoss.READ_RECORDS_LOST,
           "partition %s no longer exists; its next offset was %d. The job has stopped reading"
               .formatted(topicPartition, next));
     }
     if (next < range.beginning()) {
       throw new RecordsLostException(
+          RecordLoss.UNREAD_RECORDS_DELETED,
           ("the next offset of %s is %d, but the log begins at %d: %d records were deleted"
                   + " unread. The job has stopped reading. Run 'hookline recover' to read the"
                   + " remaining records")
@@ -189,6 +193,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     }
     if (next > range.end()) {
       throw new RecordsLostException(
+          RecordLoss.READ_RECORDS_LOST,
           ("the next offset of %s is %d, but the log ends at %d: records that the job has read"
                   + " were lost. The job has stopped reading. Run 'hookline recover', and keep"
                   + " the topic: it holds the events that were accepted since")

@@ -4,7 +4,6 @@ import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.jobs.source.TopicInspector.Absent;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
@@ -70,7 +69,8 @@ class TopicGuardTest {
     assertThatThrownBy(() -> start(state, topic("id", 9, 100)))
         .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("next offset of webhook-events/1 is 6")
-        .hasMessageContaining("begins at 9: 3 records were deleted unread");
+        .hasMessageContaining("begins at 9: 3 records were deleted unread")
+        .hasMessageStartingWith("[UNREAD_RECORDS_DELETED] ");
   }
 
   @Test
@@ -79,7 +79,7 @@ class TopicGuardTest {
     assertThatThrownBy(() -> start(state, topic("id", 0, 5)))
         .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("the log ends at 5")
-        .matches(failure -> FlinkClient.needsRecovery(failure.toString()));
+        .hasMessageStartingWith("[READ_RECORDS_LOST] ");
   }
 
   @Test

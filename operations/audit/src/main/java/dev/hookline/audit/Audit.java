@@ -47,17 +47,6 @@ public final class Audit {
 
   private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
 
-  private record Copies(int inPartition, long atOffset, long rows, long blocks) {
-    String describe() {
-      String cause =
-          blocks == 1
-              ? "in one block: it was accepted again after its token was dropped"
-              : "in " + blocks + " blocks: its record was read again";
-      return "the event at partition %s, offset %s is stored %s times, %s"
-          .formatted(inPartition, atOffset, rows, cause);
-    }
-  }
-
   private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
   /** The report on the events, and the time on ClickHouse's clock when the job had settled. */
@@ -229,7 +218,9 @@ public final class Audit {
     compareRows(log, queries, comparison);
     AuditComparison.Findings findings = comparison.findings();
     List<AuditReport.Example> physicalDuplicates =
-        findings.physicalDuplicates() == 0 ? List.of() : physicalDuplicates(queries);
+        findings.physicalDuplicates() == 0
+            ? List.of()
+            : Examples.ofPhysicalDuplicates(clickHouse, queries);
 
     List<AuditReport.Example> examples = new ArrayList<>(timedOut(unsettled, "preliminary"));
     if (findings.accepted() == 0) {
@@ -375,14 +366,6 @@ public final class Audit {
       }
       found.forEach(comparison::rowOutsideRange);
     }
-  }
-
-  /** Returns examples of rows that are stored more than once, with the likely cause. */
-  private List<AuditReport.Example> physicalDuplicates(AuditQueries queries) {
-    Sql sql = queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD);
-    return clickHouse.list(sql, Copies.class).stream()
-        .map(copies -> new AuditReport.Example("physical_duplicates", copies.describe()))
-        .toList();
   }
 
   static boolean hasGrown(WebhookLog log, OffsetRanges offsets) {

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
-/** The check that an application on top of the pipeline adds to an audit, for its own tables. */
+/**
+ * The check that an application on top of the pipeline adds to an audit, for the tables that it
+ * writes.
+ */
 public interface AuditCheck {
 
   /** Returns the check of a full audit, if an application is on the class path. */

@@ -1,13 +1,34 @@
 package dev.hookline.audit;
 
 import dev.hookline.audit.AuditReport.Example;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns the differences in derived tables into the examples of a report. */
+/** Turns the differences in the tables into the examples of a report. */
 final class Examples {
 
+  private record DuplicatedEvent(int inPartition, long atOffset, long rows, long blocks) {
+    String describe() {
+      String cause =
+          blocks == 1
+              ? "in one block: it was accepted again after its token was dropped"
+              : "in " + blocks + " blocks: its record was read again";
+      return "the event at partition %s, offset %s is stored %s times, %s"
+          .formatted(inPartition, atOffset, rows, cause);
+    }
+  }
+
   private Examples() {}
+
+  /** Returns examples of rows that are stored more than once, with the likely cause. */
+  static List<Example> ofPhysicalDuplicates(ClickHouseClient clickHouse, AuditQueries queries) {
+    Sql sql = queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD);
+    return clickHouse.list(sql, DuplicatedEvent.class).stream()
+        .map(event -> new Example("physical_duplicates", event.describe()))
+        .toList();
+  }
 
   static List<Example> of(Recounts.Hours hours, Recounts.View view, List<ObjectFindings> objects) {
     List<Example> examples = new ArrayList<>();

@@ -20,6 +20,9 @@ public final class ClickHouseException extends HooklineException {
   /** The statement names a table or view that does not exist. */
   public static final int UNKNOWN_TABLE = 60;
 
+  /** The statement ran longer than {@code max_execution_time}. */
+  public static final int TIMEOUT_EXCEEDED = 159;
+
   /** UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
   private static final Set<Integer> AUTHENTICATION_FAILED = Set.of(192, 193, 194, 516);
 

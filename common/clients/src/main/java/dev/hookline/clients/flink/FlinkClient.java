@@ -21,11 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). The cluster
  * has one job. Thread-safe.
- *
- * @param base such as {@code http://127.0.0.1:8082}
- * @param timeout of each request
  */
-public record FlinkClient(URI base, Duration timeout) {
+public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ERROR_LENGTH = 300;
@@ -41,6 +38,20 @@ public record FlinkClient(URI base, Duration timeout) {
 
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final URI base;
+  private final Duration timeout;
+
+  /**
+   * Creates a client of the JobManager's REST API.
+   *
+   * @param base such as {@code http://127.0.0.1:8082}
+   * @param timeout of each request
+   */
+  public FlinkClient(URI base, Duration timeout) {
+    this.base = base;
+    this.timeout = timeout;
+  }
 
   /** Creates a client with a timeout of 10 s for each request. */
   public FlinkClient(URI base) {
@@ -145,14 +156,6 @@ public record FlinkClient(URI base, Duration timeout) {
           }
           return job;
         });
-  }
-
-  /**
-   * Returns whether the reason of {@link #runningJob} is a failure that only {@code hookline
-   * recover} ends. Flink reports the exception's class only as text.
-   */
-  public static boolean needsRecovery(String reason) {
-    return reason.contains(".RecordsLostException: ");
   }
 
   /** A job that was stopped still lists the failures from which it had recovered. */

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Reads the results of the audits. */
-record AuditProbe(ClickHouseClient clickHouse) {
+final class AuditProbe {
 
   /**
    * Summarizes all audits. An audit that did not converge, or had nothing to compare, is
@@ -41,6 +41,12 @@ record AuditProbe(ClickHouseClient clickHouse) {
       Instant audited,
       Instant complete,
       boolean gap) {}
+
+  private final ClickHouseClient clickHouse;
+
+  AuditProbe(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+  }
 
   void readInto(Status status) {
     Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);

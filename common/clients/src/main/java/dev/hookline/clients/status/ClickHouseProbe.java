@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Reads the row counts, the free disk space, the application's progress and the latest audit. */
-record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress application) {
+final class ClickHouseProbe {
 
   /** The alert HooklineDiskNearlyFull has the same limit. */
   private static final double MIN_FREE_DISK_SHARE = 0.1;
@@ -56,6 +56,14 @@ record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress applicat
       long diskFree,
       long diskSize) {}
 
+  private final ClickHouseClient clickHouse;
+  private final ApplicationProgress application;
+
+  ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress application) {
+    this.clickHouse = clickHouse;
+    this.application = application;
+  }
+
   void readInto(Status status) {
     status.application = application.unavailable();
     try {
@@ -68,7 +76,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress applicat
       warnOfFailedRefreshes(status);
       status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
-      // The error code depends on the file: 107 for a column, 1001 for its marks.
+      // Missing marks have the code of any C++ exception, so only the system's text tells.
       status.clickHouseLostFiles =
           e.isRejected() && e.getMessage().contains("No such file or directory");
       String advice = status.clickHouseLostFiles ? Completeness.LOST_FILES + " " : "";
@@ -80,7 +88,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress applicat
     if (failure.getCause() instanceof IOException cause) {
       return Health.ofFailure(cause, problem);
     }
-    return problem.contains("TIMEOUT_EXCEEDED")
+    return failure.code() == ClickHouseException.TIMEOUT_EXCEEDED
         ? new Health(Health.State.UNKNOWN, problem)
         : Health.notReady(problem);
   }
@@ -125,7 +133,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress applicat
         status.viewWarnings.add("the refresh of " + table + " failed: run 'hookline migrate'");
       }
     } catch (ClickHouseException e) {
-      // The grant is optional, and without it there are no own tables.
+      // The grant is optional, and without it there are no derived tables.
     }
   }
 

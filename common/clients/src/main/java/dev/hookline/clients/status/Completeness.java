@@ -8,10 +8,12 @@ import static dev.hookline.clients.status.Component.KAFKA;
 import static dev.hookline.clients.status.Component.OUTBOX;
 import static dev.hookline.clients.status.Component.WORKER;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.contract.RecordLoss;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +21,31 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether the metrics include every accepted event.
  *
- * @param level {@code good}, {@code warning} or {@code bad}
  * @param title a few words
  * @param reason sentences, with what to do
  * @param until if the level is good, the time until which the audits have shown it, in ISO 8601
  */
-public record Completeness(String level, String title, String reason, @Nullable String until) {
-  private static final String EVENTS_LOST = "Unread events were lost";
+public record Completeness(Level level, String title, String reason, @Nullable String until) {
+
+  /** How far the numbers can be trusted. */
+  public enum Level {
+    GOOD,
+    /** The data is behind, or not yet shown to be complete. */
+    WARNING,
+    /** Data is missing or wrong. */
+    BAD;
+
+    /** Returns the name used in JSON, such as {@code good}. */
+    @JsonValue
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  private static final Completeness UNREAD_EVENTS_LOST =
+      bad(
+          "Unread events were lost",
+          "Kafka has deleted events that the job had not read. New events wait until you run 'hookline recover'.");
 
   static final String LOST_FILES =
       "Files of its tables are missing. Restart ClickHouse: locally with 'hookline down' and"
@@ -46,11 +66,11 @@ public record Completeness(String level, String title, String reason, @Nullable 
       warning("Status unknown", "A component did not respond in time. It may be slow or down.");
 
   static Completeness bad(String title, String reason) {
-    return new Completeness("bad", title, reason, null);
+    return new Completeness(Level.BAD, title, reason, null);
   }
 
   private static Completeness warning(String title, String reason) {
-    return new Completeness("warning", title, reason, null);
+    return new Completeness(Level.WARNING, title, reason, null);
   }
 
   /** Evaluates a status for all organisations. */
@@ -64,7 +84,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);
-    String title = cause.title().equals(EVENTS_LOST) ? EVENTS_LOST : "Unread events will be lost";
+    String title = cause.equals(UNREAD_EVENTS_LOST) ? cause.title() : "Unread events will be lost";
     return expiryWarning(status)
         .map(warning -> bad(title, cause.reason() + " " + warning))
         .orElse(cause);
@@ -97,12 +117,11 @@ public record Completeness(String level, String title, String reason, @Nullable 
       return status.faults.get(0);
     }
     Health job = status.components().getOrDefault(JOB, Health.UP);
-    if (job.problem().contains("deleted unread")) {
-      return bad(
-          EVENTS_LOST,
-          "Kafka has deleted events that the job had not read. New events wait until you run 'hookline recover'.");
+    Optional<RecordLoss> loss = RecordLoss.findIn(job.problem());
+    if (loss.equals(Optional.of(RecordLoss.UNREAD_RECORDS_DELETED))) {
+      return UNREAD_EVENTS_LOST;
     }
-    if (FlinkClient.needsRecovery(job.problem())) {
+    if (loss.isPresent()) {
       return bad(
           "Kafka has lost data",
           "The topic lacks records that the job has read. New events wait until you run 'hookline recover'.");
@@ -215,7 +234,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
       reason += " A conflict is an id with a second body. The first body counts.";
     }
     String title = exceptions.isEmpty() ? "All accepted events counted" : "Accepted events counted";
-    return new Completeness("good", title + exceptions, reason, until);
+    return new Completeness(Level.GOOD, title + exceptions, reason, until);
   }
 
   private static double count(Status status, Figure figure) {

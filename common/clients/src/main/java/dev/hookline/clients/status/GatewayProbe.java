@@ -2,7 +2,6 @@ package dev.hookline.clients.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.contract.Topics;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -11,10 +10,20 @@ import java.util.Optional;
  * Reads the gateway's responses since its start, its settings, and its view of Kafka, Redis and the
  * outbox.
  */
-record GatewayProbe(Optional<URI> gateway, URI admin, Optional<String> expectedTopic) {
+final class GatewayProbe {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RESPONSES = "hookline_gateway_responses_seconds_count{outcome=";
+
+  private final Optional<URI> gateway;
+  private final URI admin;
+  private final Optional<String> expectedTopic;
+
+  GatewayProbe(Optional<URI> gateway, URI admin, Optional<String> expectedTopic) {
+    this.gateway = gateway;
+    this.admin = admin;
+    this.expectedTopic = expectedTopic;
+  }
 
   void readInto(Status status) {
     Health ready = Health.ofHttp(admin, "/readyz");
@@ -70,9 +79,9 @@ record GatewayProbe(Optional<URI> gateway, URI admin, Optional<String> expectedT
 
   private void readSettings(JsonNode settings, Status status) {
     status.gatewaySettings = settings;
-    // The gateway of an older release has no prefix, and does not name its topic.
-    String topic = settings.path("topic").asText(Topics.WEBHOOK_EVENTS);
-    if (expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
+    String topic = settings.path("topic").asText();
+    // An error response, such as for a wrong token, names no topic.
+    if (!topic.isEmpty() && expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
       status.addFault(
           Completeness.bad(
               "The gateway writes to another topic",

@@ -36,7 +36,7 @@ public enum RecoveryState {
           .findAny()
           .orElse(RECOVERED);
     } catch (ClickHouseException e) {
-      if (e.isRejected() && e.getMessage().contains("UNKNOWN_TABLE")) {
+      if (e.code() == ClickHouseException.UNKNOWN_TABLE) {
         return RECOVERED; // The stack still runs an earlier release.
       }
       throw e;

@@ -15,7 +15,7 @@ import java.util.Set;
  * Finds a block that ClickHouse keeps rejecting, and blocks that an operator has skipped. Flink
  * calls such a job RUNNING while a sink retries, and between two restarts.
  */
-record SinkProbe(FlinkClient flink) {
+final class SinkProbe {
 
   private static final String RETRYING = "retryingBlock";
   private static final String SKIPPED = "skippedBlocks";
@@ -23,13 +23,19 @@ record SinkProbe(FlinkClient flink) {
   private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
 
   private static final String INEXACT_VIEW =
-      "a materialized view may count rows twice or miss them: %s. See docs/read/materialized-views.md, or replace the view with an own table (docs/read/own-tables.md)";
+      "a materialized view may count rows twice or miss them: %s. See docs/read/materialized-views.md, or replace the view with a derived table (docs/read/own-tables.md)";
 
   /** A sink that retries holds up checkpoints. A shorter delay is harmless. */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
 
   /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
+
+  private final FlinkClient flink;
+
+  SinkProbe(FlinkClient flink) {
+    this.flink = flink;
+  }
 
   /** Adds the sinks' state. The status must already have the health of ClickHouse and the job. */
   void readInto(Status status) {

@@ -27,6 +27,7 @@ public final class Status {
   final List<String> viewWarnings = new ArrayList<>();
   Instant completeUntil = Instant.EPOCH;
   boolean clickHouseLostFiles;
+  boolean typedTablesTaskHasProblem;
   String jobState = "unknown";
   JsonNode gatewaySettings = MissingNode.getInstance();
   JsonNode workerTasks = MissingNode.getInstance();
@@ -123,6 +124,12 @@ public final class Status {
     return workerTasks;
   }
 
+  /** Returns whether the worker reports a failure or a backlog in filling the typed tables. */
+  public boolean hasIncompleteTypedTables() {
+    // While ClickHouse is down, the task fails even if there is no typed table.
+    return isUp(Component.CLICKHOUSE) && typedTablesTaskHasProblem;
+  }
+
   /** Returns one line for each source that worked and now gets only 401. */
   public List<String> refusalWarnings() {
     return refusalWarnings;
@@ -141,7 +148,7 @@ public final class Status {
     return problems;
   }
 
-  /** Returns one line for each inexact view and each failed own table. It quotes no payload. */
+  /** Returns one line for each inexact view and each failed derived table. It quotes no payload. */
   public List<String> viewWarnings() {
     return viewWarnings;
   }
@@ -154,7 +161,7 @@ public final class Status {
     List<String> problems = new ArrayList<>();
     Stream.of(outages(), warnings, viewWarnings).forEach(problems::addAll);
     Completeness data = Completeness.of(this);
-    if (data.level().equals("bad")
+    if (data.level() == Completeness.Level.BAD
         && problems.stream().noneMatch(line -> line.contains(data.reason()))) {
       problems.add(data.title() + ". " + data.reason());
     }
@@ -168,7 +175,7 @@ public final class Status {
   public boolean isHealthy() {
     return components.keySet().stream()
             .allMatch(component -> component == Component.REDIS || isUp(component))
-        && !Completeness.of(this).level().equals("bad");
+        && Completeness.of(this).level() != Completeness.Level.BAD;
   }
 
   /** Returns whether the component is known to be up. */

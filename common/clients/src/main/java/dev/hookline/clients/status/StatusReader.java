@@ -15,28 +15,47 @@ import java.util.Optional;
 /**
  * Reads the status of an installation, for {@code hookline status} and for the web page.
  * Thread-safe.
- *
- * @param gateway the port for webhooks; if empty, only the admin port is checked
- * @param admin the gateway's admin port
- * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that the
- *     console needs no credentials for Kafka
- * @param flink the JobManager's REST API
- * @param clickHouse preferably the auditor's client, because the analyst's queries may wait in a
- *     queue
- * @param worker empty if none runs
  */
-public record StatusReader(
-    Optional<URI> gateway,
-    URI admin,
-    Optional<KafkaConfig> kafka,
-    URI flink,
-    ClickHouseClient clickHouse,
-    Optional<URI> worker) {
+public final class StatusReader {
 
   private static final ApplicationProgress APPLICATION = ApplicationProgress.load();
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
   private static final String PENDING = "pendingRecords";
   private static final String DROPPED = "dedup_dropped_total";
+
+  private final Optional<URI> gateway;
+  private final URI admin;
+  private final Optional<KafkaConfig> kafka;
+  private final URI flink;
+  private final ClickHouseClient clickHouse;
+  private final Optional<URI> worker;
+
+  /**
+   * Creates a reader, without connecting to any server.
+   *
+   * @param gateway the port for webhooks; if empty, only the admin port is checked
+   * @param admin the gateway's admin port
+   * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
+   *     the console needs no credentials for Kafka
+   * @param flink the JobManager's REST API
+   * @param clickHouse preferably the auditor's client, because the analyst's queries may wait in a
+   *     queue
+   * @param worker empty if none runs
+   */
+  public StatusReader(
+      Optional<URI> gateway,
+      URI admin,
+      Optional<KafkaConfig> kafka,
+      URI flink,
+      ClickHouseClient clickHouse,
+      Optional<URI> worker) {
+    this.gateway = gateway;
+    this.admin = admin;
+    this.kafka = kafka;
+    this.flink = flink;
+    this.clickHouse = clickHouse;
+    this.worker = worker;
+  }
 
   /** Queries every component. */
   public Status read() {

@@ -9,9 +9,19 @@ import java.io.IOException;
 import java.net.URI;
 
 /** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
-public record WorkerProbe(URI worker) {
+public final class WorkerProbe {
+
+  /** The name of the task that fills the typed tables. */
+  public static final String TYPED_TABLES_TASK = "typed-tables";
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final URI worker;
+
+  /** Creates a probe of the worker's HTTP port. */
+  public WorkerProbe(URI worker) {
+    this.worker = worker;
+  }
 
   /** Returns the destinations, rules and latest messages, or an object with a {@code problem}. */
   public JsonNode alerts() {
@@ -37,10 +47,12 @@ public record WorkerProbe(URI worker) {
     try {
       status.workerTasks = JSON.readTree(Health.get(worker, "/tasks").body());
       for (JsonNode task : status.workerTasks) {
-        if (task.path("state").asText().equals("running")
-            && !task.path("detail").asText().isEmpty()) {
-          status.warnings.add(task.path("name").asText() + ": " + task.path("detail").asText());
+        String name = task.path("name").asText();
+        String detail = task.path("detail").asText();
+        if (task.path("state").asText().equals("running") && !detail.isEmpty()) {
+          status.warnings.add(name + ": " + detail);
         }
+        status.typedTablesTaskHasProblem |= name.equals(TYPED_TABLES_TASK) && !detail.isEmpty();
       }
       // A reader with access to Kafka has a newer value.
       if (!status.figures().containsKey(Figure.LAG_SECONDS)) {

@@ -3,6 +3,7 @@ package dev.hookline.clients.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.contract.RecordLoss;
 import dev.hookline.testsupport.junit.StubServer;
 import java.time.Instant;
 import java.util.Map;
@@ -104,7 +105,7 @@ class CompletenessTest {
 
   @Test
   void deletedEventsAreNotJustBehind() {
-    status.set(Component.JOB, Health.notReady("3 records were deleted unread."));
+    status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Unread events were lost");
 
@@ -117,7 +118,7 @@ class CompletenessTest {
 
   @Test
   void aJobThatHasLostItsRecordsDoesNotComeBackByItself() {
-    String cause = "dev.hookline.jobs.source.RecordsLostException: the topic was recreated";
+    String cause = RecordLoss.READ_RECORDS_LOST.tag("the topic was recreated");
     status.set(Component.JOB, Health.notReady("the job is RESTARTING: " + cause));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Kafka has lost data");
@@ -167,14 +168,15 @@ class CompletenessTest {
             return Optional.of("Start it.").filter(text -> isWorkerDown && !org.equals("quiet"));
           }
         };
-    assertThat(Completeness.of(status).level()).isEqualTo("good");
+    assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
 
     status.components().put(Component.WORKER, Health.down("killed"));
 
     assertThat(Completeness.of(status, "busy"))
-        .isEqualTo(new Completeness("warning", "Data is behind", "Start it.", null));
+        .isEqualTo(
+            new Completeness(Completeness.Level.WARNING, "Data is behind", "Start it.", null));
     assertThat(Completeness.of(status).title()).isEqualTo("Data is behind");
-    assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo(Completeness.Level.GOOD);
   }
 
   @Test
@@ -190,7 +192,7 @@ class CompletenessTest {
     assertThat(status.isHealthy()).isFalse();
     assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
     assertThat(Completeness.of(status, "busy").title()).isEqualTo("Some metrics are stale");
-    assertThat(Completeness.of(status, "quiet").level()).isEqualTo("good");
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo(Completeness.Level.GOOD);
   }
 
   @Test

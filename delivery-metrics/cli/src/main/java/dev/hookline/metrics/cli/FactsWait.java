@@ -1,9 +1,8 @@
 package dev.hookline.metrics.cli;
 
-import dev.hookline.cli.command.StoredEventsWait;
-
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.status.Health;

@@ -1,11 +1,11 @@
 package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.factstore.FactProgress;
-import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.metrics.cli.connect.ConnectWithImport;
 import java.nio.file.Files;
 import java.nio.file.Path;

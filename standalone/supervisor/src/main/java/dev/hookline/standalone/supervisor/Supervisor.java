@@ -13,6 +13,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.config.DurableFile;
+import dev.hookline.contract.RecordLoss;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.ManagedService;
@@ -177,7 +178,7 @@ public final class Supervisor implements AutoCloseable {
    */
   private FlinkResult<Optional<String>> pollJob() {
     Optional<String> reason = jobProblem();
-    if (reason.isEmpty() || FlinkClient.needsRecovery(reason.get())) {
+    if (reason.isEmpty() || RecordLoss.findIn(reason.get()).isPresent()) {
       return FlinkResult.of(reason);
     }
     step("Waiting for the job: " + reason.get());
