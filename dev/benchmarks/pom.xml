@@ -21,7 +21,6 @@
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId></dependency>
-    <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>

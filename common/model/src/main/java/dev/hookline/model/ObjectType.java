@@ -44,7 +44,7 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     return columnsOf(type);
   }
 
-  /** Returns the columns of any record, such as a fact. */
+  /** Returns the columns of any record. */
   public static List<Column> columnsOf(Class<?> type) {
     List<Column> columns = new ArrayList<>();
     addColumns(type, columns);
