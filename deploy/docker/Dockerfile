@@ -15,7 +15,8 @@ COPY . .
 RUN module=delivery-metrics/demo && { [ -d "$module" ] || module=dev/simulator/commands; } \
   && MAVEN_ARGS="-pl $module -am" ./hookline build
 # The pipeline's alert rules, and those of the application.
-RUN mkdir /rules && find . -path '*/conf/rules/*.sql' ! -path './target/*' -exec cp -t /rules {} +
+RUN mkdir /rules && { [ ! -d delivery-metrics/conf ] || cp delivery-metrics/conf/rules/* /rules; } \
+  && cp -R conf/rules/. /rules
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib

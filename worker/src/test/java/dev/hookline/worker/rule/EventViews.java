@@ -1,6 +1,5 @@
 package dev.hookline.worker.rule;
 
-
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;

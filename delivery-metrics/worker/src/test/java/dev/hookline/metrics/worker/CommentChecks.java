@@ -26,8 +26,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests of the shipped comments and of the digest. They run as part of {@link DeliveryRulesIT}, on
- * its servers.
+ * The tests of the shipped comments and of the digest. They run as part of {@link DeliveryRulesIT},
+ * on its servers.
  */
 abstract class CommentChecks extends DeliveryRuleFixture {
   private final Map<String, String> variables = new HashMap<>();
