@@ -41,8 +41,18 @@ public final class ReleasedDatabase implements AutoCloseable {
 
   /** Returns a client with all privileges, whose default is the released database. */
   public ClickHouseClient client() {
+    return client(NAME);
+  }
+
+  /** Returns a client with all privileges for another database. */
+  public ClickHouseClient client(String database) {
     return new ClickHouseClient(
-        URI.create(server.httpUrl()), server.user(), server.password(), NAME);
+        URI.create(server.httpUrl()), server.user(), server.password(), database);
+  }
+
+  /** Returns the folder into which the server may write backups. */
+  public String backups() {
+    return server.backupLocation();
   }
 
   /** Migrates the released database, or creates another one. */
