@@ -68,6 +68,8 @@
     <layer.dev>dev.hookline</layer.dev>
     <!-- A module outside common/ names its layer here. The enforcer checks it. -->
     <hookline.layer>${layer.common}</hookline.layer>
+    <!-- true only in delivery-metrics/ -->
+    <hookline.is.application>false</hookline.is.application>
     <!-- true in the modules that may depend on gateway, job, worker, console or cli -->
     <hookline.uses.processes>false</hookline.uses.processes>
     <!-- A failed integration test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
@@ -144,14 +146,8 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
@@ -161,13 +157,11 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><version>${flink.version}</version></dependency>
@@ -474,6 +468,19 @@
                       <excludes><exclude>dev.hookline</exclude></excludes>
                       <includes>${hookline.layer},dev.hookline:*:*:*:test</includes>
                       <message>Outside its tests, a module uses only the modules of its hookline.layer: see the layers in the root pom.xml.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+              <execution>
+                <id>no-application</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <skip>${hookline.is.application}</skip>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes><exclude>dev.hookline.metrics</exclude></excludes>
+                      <message>Nothing outside delivery-metrics/ depends on it, not even in tests. The application adds itself through the interfaces in docs/internals/architecture.md.</message>
                     </bannedDependencies>
                   </rules>
                 </configuration>

@@ -27,11 +27,20 @@
   </modules>
 
   <properties>
-    <hookline.layer>dev.hookline,dev.hookline.metrics</hookline.layer>
+    <hookline.is.application>true</hookline.is.application>
+    <hookline.layer>dev.hookline</hookline.layer>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-worker</artifactId><version>${project.version}</version></dependency>
