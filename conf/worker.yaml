@@ -48,13 +48,13 @@ destinations:
     # 'private' also allows http:// and private addresses
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     timeout: "${HOOKLINE_ALERT_TIMEOUT:-15s}"
-  # The weekly digest (docs/read/digest-and-comments.md#the-weekly-digest).
+  # The weekly digest (delivery-metrics/docs/digest-and-comments.md#the-weekly-digest).
   digest:
     url: "${HOOKLINE_DIGEST_URL:-}"
     template: slack
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     concurrency: 1
-  # "Live in ..." on pull requests and tickets (docs/read/digest-and-comments.md#comments).
+  # "Live in ..." on pull requests and tickets (delivery-metrics/docs/digest-and-comments.md#comments).
   # After an unknown outcome they wait for an operator instead of commenting twice.
   github-comments:
     url: "${HOOKLINE_GITHUB_COMMENTS_URL:-}"

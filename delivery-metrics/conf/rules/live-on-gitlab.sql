@@ -1,6 +1,6 @@
 -- rule: live-on-gitlab
 -- to: gitlab-comments
--- off: set HOOKLINE_GITLAB_COMMENTS_URL and HOOKLINE_GITLAB_COMMENTS_AUTH (docs/read/digest-and-comments.md#comments)
+-- off: set HOOKLINE_GITLAB_COMMENTS_URL and HOOKLINE_GITLAB_COMMENTS_AUTH (delivery-metrics/docs/digest-and-comments.md#comments)
 -- expire: 1d
 -- backfill: false
 -- text: Live in {services} since {since}. {change_url}

@@ -1,6 +1,6 @@
 -- rule: weekly-digest
 -- to: digest
--- off: set HOOKLINE_DIGEST_URL (docs/read/digest-and-comments.md#the-weekly-digest)
+-- off: set HOOKLINE_DIGEST_URL (delivery-metrics/docs/digest-and-comments.md#the-weekly-digest)
 -- expire: 5d
 -- complete: true
 -- backfill: false

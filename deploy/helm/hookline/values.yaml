@@ -109,7 +109,7 @@ worker:
   # They must differ from the keys of gateway.secret: the pod of the commands has both in one directory.
   secret: ""
   # The shipped alerts go to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
-  # docs/read/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
+  # delivery-metrics/docs/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
   settings: {}
   # For the commands reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
   # The worker needs `connections` instead.

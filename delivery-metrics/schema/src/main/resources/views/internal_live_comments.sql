@@ -1,5 +1,5 @@
 -- The comments that the deployments of the last 2 days call for: one for each change, deployment, and pull request or ticket.
--- The rules live-on-* send them. docs/read/digest-and-comments.md#comments has the conditions.
+-- The rules live-on-* send them. delivery-metrics/docs/digest-and-comments.md#comments has the conditions.
 CREATE VIEW ${database}.internal_live_comments AS
 WITH
     now() - INTERVAL 2 DAY AS oldest,

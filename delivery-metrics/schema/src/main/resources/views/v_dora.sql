@@ -1,4 +1,4 @@
--- The DORA metrics, one row per period. docs/reference/metrics.md defines each number.
+-- The DORA metrics, one row per period. delivery-metrics/docs/metrics.md defines each number.
 --
 -- Call it as SELECT * FROM v_dora(org = 'acme', service = '', team = '', period = 'week', `from` = today() - 28, `to` = now())
 --

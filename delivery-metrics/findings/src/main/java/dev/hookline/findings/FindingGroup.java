@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The findings that have one cause. docs/read/findings.md has the rules. */
+/** The findings that have one cause. delivery-metrics/docs/findings.md has the rules. */
 record FindingGroup(Finding main, List<Finding> effects) {
 
   private static final int MAX_DAYS_TO_PART = 21;

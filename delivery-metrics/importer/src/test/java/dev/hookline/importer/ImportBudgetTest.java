@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Counts the requests for a large organisation, and stores nothing. All repositories are alike, so
- * a few stand for 200. docs/connect/import.md has the command for all of them.
+ * a few stand for 200. delivery-metrics/docs/import.md has the command for all of them.
  */
 class ImportBudgetTest {
   private static final int REPOSITORIES = Integer.getInteger("import.repositories", 2);

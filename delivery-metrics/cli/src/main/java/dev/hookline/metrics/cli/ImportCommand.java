@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
     description = "Read history from GitHub, GitLab, Jira or a clone.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md.",
+      "It can be killed and repeated: nothing is counted twice. See delivery-metrics/docs/import.md.",
       "Exit code 1 if a step or an object was skipped."
     },
     subcommands = ImportGitCommand.class)

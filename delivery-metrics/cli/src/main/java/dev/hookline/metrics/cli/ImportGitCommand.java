@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
     description = "Send the commits and tags of a clone, for lead time and deployment frequency.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md#import-a-clone."
+      "It can be killed and repeated: nothing is counted twice. See delivery-metrics/docs/import.md#import-a-clone."
     })
 public final class ImportGitCommand extends JsonCommand {
 

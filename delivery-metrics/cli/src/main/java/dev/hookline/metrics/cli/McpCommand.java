@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
     description = "Serve the metrics and findings to a coding agent.",
     footer = {
       "",
-      "It speaks the Model Context Protocol on stdin and stdout; see docs/read/api.md."
+      "It speaks the Model Context Protocol on stdin and stdout; see delivery-metrics/docs/api.md."
     })
 public final class McpCommand extends InstallationCommand {
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     description = "Print metrics about delivery, reviews, CI and issues.",
     footer = {
       "",
-      "Without a name it lists the panels. docs/reference/metrics.md defines the metrics."
+      "Without a name it lists the panels. delivery-metrics/docs/metrics.md defines the metrics."
     })
 public final class PanelCommand extends JsonCommand {
 

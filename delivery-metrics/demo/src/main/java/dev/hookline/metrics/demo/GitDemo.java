@@ -103,7 +103,7 @@ final class GitDemo {
       terminal.printTable(TextTable.of(table), "no data");
       terminal.printLine(
           "A squash hides coding and review time. Git knows no incidents, so it shows few failures."
-              + " See docs/connect/import.md#import-a-clone.");
+              + " See delivery-metrics/docs/import.md#import-a-clone.");
     }
     List<String> services =
         installation

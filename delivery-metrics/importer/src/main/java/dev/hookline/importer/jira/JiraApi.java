@@ -37,7 +37,7 @@ public final class JiraApi {
     if (config.url().isEmpty() || config.token().isEmpty()) {
       throw HooklineException.error(
           "Jira needs an address and a token: set HOOKLINE_JIRA_URL, HOOKLINE_JIRA_TOKEN and,"
-              + " for Cloud, HOOKLINE_JIRA_USER (docs/connect/import.md)");
+              + " for Cloud, HOOKLINE_JIRA_USER (delivery-metrics/docs/import.md)");
     }
     String token = config.token().get().reveal();
     String authorization =

@@ -21,7 +21,7 @@ enum MissingData {
       "no source of failures",
       "Failures are unknown: no incident, rollback or revert has ever been seen here."
           + " Name your incidents' labels or types under 'incidents' in the"
-          + " catalog (docs/connect/catalog.md). Or connect PagerDuty or Alertmanager, or report incidents to"
+          + " catalog (delivery-metrics/docs/catalog.md). Or connect PagerDuty or Alertmanager, or report incidents to"
           + " the API (docs/connect/api.md).");
 
   final String label;

@@ -45,7 +45,7 @@ public final class WarningReader {
 
   private static final int MAX_NAMES = 3;
   private static final String TOKEN =
-      " For GitHub, an App or a token lets Hookline fetch the real history (docs/connect/import.md).";
+      " For GitHub, an App or a token lets Hookline fetch the real history (delivery-metrics/docs/import.md).";
 
   /**
    * A deployment outside production may have no team, so the repositories of a team stand for the

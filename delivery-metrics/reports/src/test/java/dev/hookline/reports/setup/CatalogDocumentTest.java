@@ -36,7 +36,7 @@ class CatalogDocumentTest {
   void eachRecipeOfTheGuideIsValidAndChangesSomething() throws Exception {
     List<String> recipes =
         Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(ROOT.resolve("docs/connect/catalog.md")))
+            .matcher(Files.readString(ROOT.resolve("delivery-metrics/docs/catalog.md")))
             .results()
             .map(block -> block.group(1))
             .toList();

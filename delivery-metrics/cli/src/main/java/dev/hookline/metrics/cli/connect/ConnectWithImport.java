@@ -63,7 +63,7 @@ public final class ConnectWithImport {
     @Override
     protected String instructions() {
       return super.instructions()
-          + "'hookline import jira --org {org}' reads the history (docs/connect/import.md).";
+          + "'hookline import jira --org {org}' reads the history (delivery-metrics/docs/import.md).";
     }
   }
 
@@ -74,7 +74,7 @@ public final class ConnectWithImport {
           "git",
           """
           Import a clone: hookline import git DIR --org {org}
-          In a CI job (docs/connect/import.md#import-a-clone):
+          In a CI job (delivery-metrics/docs/import.md#import-a-clone):
             export HOOKLINE_GIT_SECRET={secret}
             hookline import git . --org {org} --branch main --gateway {url}
           """);
