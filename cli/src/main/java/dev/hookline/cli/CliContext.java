@@ -65,8 +65,8 @@ public record CliContext(
 
   /**
    * Returns a settings file, such as {@code worker.yaml}; it may not exist. A directory {@code
-   * conf} in the home replaces the shipped one as a whole, because the files refer to their
-   * neighbours. If it has only {@code tables}, it replaces only that folder.
+   * conf} in the data directory replaces the shipped one as a whole, because the files refer to
+   * their neighbours. If it has only {@code tables}, it replaces only that folder.
    */
   public Path conf(String name) {
     Path own = home.resolve("conf");

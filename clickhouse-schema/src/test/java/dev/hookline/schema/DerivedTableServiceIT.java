@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Own tables, with the grants of {@code hookline up}. */
+/** Derived tables, with the grants of {@code hookline up}. */
 class DerivedTableServiceIT {
   private static final String HEADER = "-- every: 1d\n";
   private static final String AMOUNTS =
@@ -95,8 +95,8 @@ class DerivedTableServiceIT {
           1d   | SELECT * FROM url('http://127.0.0.1:1', CSV, 'a String') | ACCESS_DENIED
           1d   | SELECT * FROM file('/etc/hosts', CSV, 'a String') | file
           1d   | SELECT name FROM system.users                     | ACCESS_DENIED
-          1d   | SELECT * FROM `hookline_own`.paid                 | must not read an own table
-          1d   | SELECT * FROM merge(REGEXP('own$'), 'paid')       | must not read an own table
+          1d   | SELECT * FROM `hookline_own`.paid                 | must not read a derived table
+          1d   | SELECT * FROM merge(REGEXP('own$'), 'paid')       | must not read a derived table
           1d   | SELECT toUInt8(org) AS n FROM v_events            | Cannot parse
           0s   | SELECT 1                                          | 'every' must be
           soon | SELECT 1                                          | 'every' must be

@@ -14,7 +14,7 @@ import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class RunningStack implements AutoCloseable {
 
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
-  public final Home home;
+  public final StackDirectory home;
   public final Installation installation;
   public final FlinkClient flink;
   private final ChildProcess up;
@@ -52,7 +52,7 @@ public final class RunningStack implements AutoCloseable {
   /** Starts the stack with a given {@code hookline} command, such as that of the archive. */
   public RunningStack(
       Path directory, List<String> launcher, Map<String, String> variables, String advice) {
-    home = new Home(directory);
+    home = new StackDirectory(directory);
     Map<String, String> environment = new HashMap<>(variables);
     environment.put("HOOKLINE_HOME", directory.toString());
     environment.put("HOOKLINE_JVM_OPTIONS", QUICK_START);

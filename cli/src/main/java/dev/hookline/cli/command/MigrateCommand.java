@@ -5,7 +5,7 @@ import static dev.hookline.clients.JsonObjects.object;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
+import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -55,7 +55,7 @@ public final class MigrateCommand extends JsonCommand {
       problems.addAll(new Migrator(installation.migration()).check());
       problems.addAll(TopicSetup.check(installation.kafka(), installation.sync()));
       if (problems.isEmpty()) {
-        done.addAll(Migrations.apply(installation).changes());
+        done.addAll(InstallationMigrator.apply(installation).changes());
         installation.applyDerivedTables(done::add);
       }
     }
@@ -66,9 +66,9 @@ public final class MigrateCommand extends JsonCommand {
     }
     done.forEach(terminal::print);
     if (done.isEmpty()) {
-      terminal.print("nothing to do: schema, topics and own tables are up to date");
+      terminal.print("nothing to do: schema, topics and derived tables are up to date");
     }
-    terminal.log("the folder of the own tables is " + installation.tables());
+    terminal.log("the folder of the derived tables is " + installation.tables());
     terminal.result(object("done", done));
     return ExitCode.OK;
   }

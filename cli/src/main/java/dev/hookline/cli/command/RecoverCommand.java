@@ -8,7 +8,7 @@ import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
+import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -77,7 +77,7 @@ public final class RecoverCommand extends JsonCommand {
     }
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
-    Migrations.apply(installation).changes().forEach(terminal::log);
+    InstallationMigrator.apply(installation).changes().forEach(terminal::log);
     Optional<Backup> backup =
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
     backup.ifPresent(found -> installation.backups().requireRestorable(found));

@@ -45,7 +45,7 @@ import java.util.function.Consumer;
  * @param sync whether the migrations make a topic with one replica sync each record
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
- * @param tables the folder with the files of the own tables
+ * @param tables the folder with the files of the derived tables
  * @param backup where ClickHouse keeps its backups
  * @param erasure where erasures are kept outside ClickHouse
  * @param worker where the worker responds to {@code /readyz}
@@ -208,7 +208,7 @@ public record Installation(
   }
 
   /**
-   * Applies the files of the own tables. It waits 30 s for each table's first refresh.
+   * Applies the files of the derived tables. It waits 30 s for each table's first refresh.
    *
    * @return false if it has reported an error
    */

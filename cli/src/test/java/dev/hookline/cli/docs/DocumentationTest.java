@@ -24,9 +24,13 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+
+  /** The pipeline's pages may point to this folder, although it can be deleted. */
+  private static final Path APPLICATION = ROOT.resolve("delivery-metrics").normalize();
+
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
   private static final Pattern MENTION =
-      Pattern.compile("\\b(docs/[\\w-]+/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
+      Pattern.compile("\\b((?:docs/[\\w-]+|delivery-metrics/docs)/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern TEST_NAME =
@@ -88,6 +92,9 @@ class DocumentationTest {
 
   /** Tells whether the file exists, and has a heading with this anchor if there is one. */
   private static boolean exists(Path file, @Nullable String anchor) throws IOException {
+    if (file.normalize().startsWith(APPLICATION) && !Files.exists(APPLICATION.resolve("pom.xml"))) {
+      return true;
+    }
     return Files.exists(file) && (anchor == null || anchors(file).contains(anchor));
   }
 
@@ -141,6 +148,12 @@ class DocumentationTest {
       Stream.concat(top, docs)
           .filter(path -> path.getFileName().toString().endsWith(".md"))
           .forEach(documents::add);
+    }
+    if (Files.exists(APPLICATION.resolve("pom.xml"))) {
+      documents.add(APPLICATION.resolve("README.md"));
+      try (Stream<Path> guides = Files.list(APPLICATION.resolve("docs"))) {
+        guides.filter(path -> path.toString().endsWith(".md")).forEach(documents::add);
+      }
     }
     documents.add(ROOT.resolve("dev/releases/README.md"));
     documents.add(ROOT.resolve("dev/stand-in-images/README.md"));

@@ -1,4 +1,6 @@
-/** Keeps the fact tables equal to what the objects give. See delivery-metrics/docs/fact-store.md. */
+/**
+ * Keeps the fact tables equal to what the objects give. See delivery-metrics/docs/fact-store.md.
+ */
 @NullMarked
 package dev.hookline.factstore;
 

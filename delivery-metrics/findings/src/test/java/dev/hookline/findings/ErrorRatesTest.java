@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures how often the method is wrong, and prints the rates that delivery-metrics/docs/findings.md has. */
+/**
+ * Measures how often the method is wrong, and prints the rates that
+ * delivery-metrics/docs/findings.md has.
+ */
 @Tag("bulk")
 class ErrorRatesTest {
 

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One history reaches three organisations: by webhooks, by an import, and by webhooks with gaps
- * that an import fills. delivery-metrics/docs/metrics-performance.md has the command for a large history.
+ * that an import fills. delivery-metrics/docs/metrics-performance.md has the command for a large
+ * history.
  */
 class ImportedNumbersIT {
   @RegisterExtension

@@ -37,7 +37,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "catalog",
     description = "Define deployments, incidents, services, people and teams.",
-    footer = {"", "conf/catalog.yaml is an example, delivery-metrics/docs/catalog.md describes it."},
+    footer = {
+      "",
+      "conf/catalog.yaml is an example, delivery-metrics/docs/catalog.md describes it."
+    },
     mixinStandardHelpOptions = true)
 public final class CatalogCommand {
 

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "findings",
     description = "Say what changed and since when: shifts, stalls and flaky jobs.",
-    footer = {"", "delivery-metrics/docs/findings.md describes the method, and how often it is wrong."})
+    footer = {
+      "",
+      "delivery-metrics/docs/findings.md describes the method, and how often it is wrong."
+    })
 public final class FindingsCommand extends JsonCommand {
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")

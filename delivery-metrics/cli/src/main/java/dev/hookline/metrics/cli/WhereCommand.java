@@ -28,7 +28,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "where",
     description = "Say whether an issue is live, or what became of a delivery.",
-    footer = {"", "The exit code is 1 if nothing matches. delivery-metrics/docs/search.md has examples."})
+    footer = {
+      "",
+      "The exit code is 1 if nothing matches. delivery-metrics/docs/search.md has examples."
+    })
 public final class WhereCommand extends JsonCommand {
 
   @Parameters(

@@ -21,7 +21,7 @@ import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.system.ApiCommandRunner;
 import dev.hookline.simulator.system.StackUnderTest;
 import dev.hookline.simulator.system.TestDirectories;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.testsupport.junit.CondaProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ class MetricsStackIT {
   @Test
   @Order(1)
   void theDemoEndsWithItsCatalogTheLeadTimesAndCurrentFindings() throws IOException {
-    Path installation = new Home(HOME).installationFile();
+    Path installation = new StackDirectory(HOME).installationFile();
     CommandRun demo = stack.run("demo", "--installation=" + installation, "--events=600", "--json");
 
     assertThat(demo.exitCode()).as("%s", demo).isZero();

@@ -5,7 +5,7 @@ import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
+import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
@@ -76,7 +76,7 @@ public final class PipelineBench extends Benchmark {
             .start()) {
       stack = servers;
       installation = installation();
-      Migrations.apply(installation);
+      InstallationMigrator.apply(installation);
       append(events);
       try (WebhookLog log = new WebhookLog(installation.kafka())) {
         committedRecords = () -> log.committed().values().stream().mapToLong(Long::longValue).sum();
@@ -218,7 +218,7 @@ public final class PipelineBench extends Benchmark {
         .execute(
             Sql.of("DROP DATABASE {name:Identifier} SYNC")
                 .bind("name", installation.clickhouse().database()));
-    Migrations.apply(installation);
+    InstallationMigrator.apply(installation);
   }
 
   /** Describes the stack. It has no gateway and the audit needs none, so any URL serves for it. */

@@ -6,7 +6,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackStopper;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,7 +34,7 @@ public final class DownCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     List<String> stopped;
     try (Progress progress = terminal.progress("stopping")) {
-      stopped = StackStopper.stop(new Home(context.home()), progress::setStep);
+      stopped = StackStopper.stop(new StackDirectory(context.home()), progress::setStep);
     }
     terminal.print(
         stopped.isEmpty()

@@ -4,7 +4,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class LogsCommand implements Callable<Integer> {
     if (lines < 0) {
       throw HooklineException.error("-n must be 0 or more; got " + lines);
     }
-    Map<String, Path> logs = new Home(context.home()).logFiles();
+    Map<String, Path> logs = new StackDirectory(context.home()).logFiles();
     Path file = logs.get(component);
     if (file == null) {
       throw HooklineException.error(

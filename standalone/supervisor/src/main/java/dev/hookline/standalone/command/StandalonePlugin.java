@@ -6,8 +6,8 @@ import dev.hookline.cli.CommandGroup;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
-import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.LocalJob;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +29,12 @@ public final class StandalonePlugin implements CliPlugin {
 
   @Override
   public Optional<JobControl> localJob(CliContext context) {
-    return Optional.of(new LocalJob(new Home(context.home())));
+    return Optional.of(new LocalJob(new StackDirectory(context.home())));
   }
 
   @Override
   public Optional<LocalInstallation> localInstallation(CliContext context) {
-    Home home = new Home(context.home());
+    StackDirectory home = new StackDirectory(context.home());
     return home.state()
         .filter(StackState::supervised)
         .map(

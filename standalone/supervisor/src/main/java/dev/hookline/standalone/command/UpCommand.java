@@ -15,7 +15,7 @@ import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.standalone.supervisor.StackState.Phase;
@@ -80,7 +80,7 @@ public final class UpCommand implements Callable<Integer> {
       context = context.with(StackSettings.WITH, String.join(",", with));
     }
     Terminal terminal = context.terminal(json);
-    Home home = new Home(context.home());
+    StackDirectory home = new StackDirectory(context.home());
     Path gatewayConfig = config == null ? defaultConfig() : config;
     Optional<StackState> running =
         home.state().filter(state -> state.supervised() && state.phase() != Phase.STOPPING);
@@ -128,7 +128,8 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private static void requireAnswers(StackState state, Installation installation, Home home) {
+  private static void requireAnswers(
+      StackState state, Installation installation, StackDirectory home) {
     List<String> problems = ProcessCheck.problems(state, installation);
     if (!problems.isEmpty()) {
       String advice =
@@ -140,7 +141,8 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private Installation loadInstallation() {
-    return Installation.load(new Home(context.home()).installationFile(), context.environment());
+    return Installation.load(
+        new StackDirectory(context.home()).installationFile(), context.environment());
   }
 
   private void requireSameConfig(StackState running) {

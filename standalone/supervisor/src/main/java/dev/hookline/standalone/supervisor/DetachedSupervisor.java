@@ -40,7 +40,7 @@ public final class DetachedSupervisor {
    */
   @SuppressWarnings("try") // the lock is only held
   public static StackState start(CliContext context, Path gatewayConfig, Terminal terminal) {
-    Home home = new Home(context.home());
+    StackDirectory home = new StackDirectory(context.home());
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     List<String> command =
         javaCommand(
@@ -82,7 +82,7 @@ public final class DetachedSupervisor {
    * Takes the lock for starting. Two supervisors would overwrite each other's log, which has the
    * cause of a failure.
    */
-  private static DirectoryLock lockLog(Home home) throws IOException {
+  private static DirectoryLock lockLog(StackDirectory home) throws IOException {
     Files.createDirectories(home.logs());
     return home.lock(
         "supervisor/starter",
@@ -96,7 +96,7 @@ public final class DetachedSupervisor {
    * @return the state of the stack, ready
    * @throws HooklineException when the stack did not start, with the reason
    */
-  public static StackState await(Home home, ProcessHandle supervisor, Terminal terminal) {
+  public static StackState await(StackDirectory home, ProcessHandle supervisor, Terminal terminal) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     try (Progress progress = terminal.progress("up")) {
       while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Keeps Kafka, ClickHouse and Flink stopped while the home's disk is full.
+ * Keeps Kafka, ClickHouse and Flink stopped while the data directory's disk is full.
  *
  * <p>The embedded engine ignores a failed write, and keeps a broken part. At its next start, it
  * discards that part. If the part came from a merge, it uses the sources again, but it keeps

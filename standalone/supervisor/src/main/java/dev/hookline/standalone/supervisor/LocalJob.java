@@ -16,9 +16,9 @@ import java.util.List;
 
 /**
  * Stops and starts the job of the local stack from another process. While the file {@code
- * job-stopped} exists in the home, the supervisor keeps Flink's processes stopped.
+ * job-stopped} exists in the data directory, the supervisor keeps Flink's processes stopped.
  */
-public record LocalJob(Home home) implements JobControl {
+public record LocalJob(StackDirectory home) implements JobControl {
   /** The state of a process that the supervisor keeps stopped. */
   static final String STOPPED = "stopped";
 

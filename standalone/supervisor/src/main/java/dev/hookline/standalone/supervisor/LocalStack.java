@@ -9,7 +9,7 @@ import static dev.hookline.standalone.supervisor.ServerProcess.Program.WORKER;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
+import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.Http;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
@@ -78,7 +78,7 @@ final class LocalStack implements AutoCloseable {
 
   private void migrate(Installation installation) {
     progress.accept("Migrating ...");
-    createdDatabase = Migrations.apply(installation).createdDatabase();
+    createdDatabase = InstallationMigrator.apply(installation).createdDatabase();
   }
 
   /** Whether {@link #start} found ClickHouse without Hookline's tables. */
@@ -104,7 +104,7 @@ final class LocalStack implements AutoCloseable {
     progress.accept("Starting " + name + " ...");
     Map<String, String> environment =
         program == GATEWAY ? settings.environment() : settings.readerEnvironment();
-    Path log = new Home(context.home()).logs().resolve(name + ".log");
+    Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
     Launch launch = new Launch(name, settings.lib(name), config, environment, url, adminUrl, log);
     programs.put(program, ServerProcess.start(program, launch));
   }

@@ -88,7 +88,7 @@ public final class StackSettings {
   }
 
   /**
-   * Checks that all files are there, and creates the home.
+   * Checks that all files are there, and creates the data directory.
    *
    * @param gatewayConfig the gateway's configuration file
    * @throws HooklineException naming the file that is missing
@@ -180,7 +180,7 @@ public final class StackSettings {
 
   /**
    * Chooses the passwords and ports, looks for Redis, and checks the settings of gateway and
-   * console with them. Needs the home's lock.
+   * console with them. Needs the data directory's lock.
    *
    * @throws HooklineException naming the variable or the setting that cannot be used
    * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use
@@ -196,7 +196,7 @@ public final class StackSettings {
       ports.put(component, directory.choosePort(component, fixedPort(portVariable(component))));
     }
     credentials().prepare();
-    new Home(context.home()).copyTablesOfArchive(context.dist());
+    new StackDirectory(context.home()).copyTablesOfArchive(context.dist());
     ConnectionStore.in(context.home()).replaceDemoSecrets();
     redisUnavailableReason = RedisServer.unavailableReason(progress);
     Map<String, String> environment = new HashMap<>(context.environment());

@@ -23,7 +23,7 @@ public final class StackStopper {
    * @return the names of the processes that ran
    * @throws HooklineException when the supervisor cannot be ended
    */
-  public static List<String> stop(Home home, Consumer<String> step) {
+  public static List<String> stop(StackDirectory home, Consumer<String> step) {
     Optional<StackState> state = home.state().filter(StackState::supervised);
     Optional<ProcessHandle> supervisor = state.flatMap(up -> up.supervisor().handle());
     if (supervisor.isEmpty()) {

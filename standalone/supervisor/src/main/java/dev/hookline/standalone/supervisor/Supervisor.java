@@ -47,7 +47,7 @@ public final class Supervisor implements AutoCloseable {
   /** Allows for six components in sequence, each with 20 s for a graceful shutdown. */
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
-  private final Home home;
+  private final StackDirectory home;
   private final DirectoryLock lock;
   private final Installation installation;
   private final LocalStack stack;
@@ -63,7 +63,7 @@ public final class Supervisor implements AutoCloseable {
 
   private Supervisor(
       CliContext context, StackSettings settings, DirectoryLock lock, Consumer<String> step) {
-    this.home = new Home(context.home());
+    this.home = new StackDirectory(context.home());
     this.lock = lock;
     this.step = step;
     this.installation = Installation.load(home.installationFile(), context.environment());
@@ -87,8 +87,8 @@ public final class Supervisor implements AutoCloseable {
    * @param gatewayConfig the gateway's configuration file
    * @param terminal gets the steps of the start and of the stop
    * @return the running stack; its job may have failed to run, see {@link #requireJob}
-   * @throws HooklineException when another stack is up in the same home, or a component does not
-   *     start; then what was started is stopped
+   * @throws HooklineException when another stack is up in the same data directory, or a component
+   *     does not start; then what was started is stopped
    */
   public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
     try (Progress progress = terminal.progress("starting")) {
@@ -103,7 +103,7 @@ public final class Supervisor implements AutoCloseable {
   private static Supervisor start(
       CliContext context, Path gatewayConfig, Terminal terminal, Consumer<String> step) {
     StackSettings settings = StackSettings.of(context, gatewayConfig);
-    Home home = new Home(context.home());
+    StackDirectory home = new StackDirectory(context.home());
     // A separate lock, because ServerGroup does not hold its lock while ports are chosen.
     DirectoryLock lock =
         home.lock(

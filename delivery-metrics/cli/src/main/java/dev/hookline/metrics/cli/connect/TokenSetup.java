@@ -46,7 +46,9 @@ final class TokenSetup {
         new GitHubApi(github, owner, Sleeper.SYSTEM, terminal::log).repositories().size();
     if (repositories == 0) {
       throw HooklineException.error(
-          "the token sees no repository of " + owner + "; see delivery-metrics/docs/import.md#access");
+          "the token sees no repository of "
+              + owner
+              + "; see delivery-metrics/docs/import.md#access");
     }
     terminal.print("The token sees " + repositories + " repositories of " + owner + ".");
     List<Secret> stored = connection.secrets();

@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.hookline.bench.DeliveryFactory;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Migrations;
+import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -99,7 +99,7 @@ class LargeAuditExperiment {
         NewTopic topic = new NewTopic(Topics.WEBHOOK_EVENTS, PARTITIONS, (short) 1);
         admin.createTopics(List.of(topic)).all().get();
         produce(installation); // before the migrations make Kafka sync each batch
-        Migrations.apply(installation);
+        InstallationMigrator.apply(installation);
         OffsetRanges offsets = log.now();
         assertThat(offsets.size()).isEqualTo(RECORDS);
         insertRows(installation, offsets.topicId());

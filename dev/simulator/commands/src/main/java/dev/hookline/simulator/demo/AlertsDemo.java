@@ -15,7 +15,7 @@ import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.WebhookClient;
 import dev.hookline.standalone.servers.FileTree;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class AlertsDemo implements AutoCloseable {
       String verdict;
       try (Supervisor stack =
           Supervisor.start(context, context.root().resolve("conf/demo.yaml"), terminal)) {
-        verdict = demo.play(stack.installation(), new Home(home), terminal);
+        verdict = demo.play(stack.installation(), new StackDirectory(home), terminal);
       }
       FileTree.delete(home);
       terminal.print(verdict);
@@ -89,7 +89,7 @@ public final class AlertsDemo implements AutoCloseable {
    * Runs the demo on a running stack and returns the result line. Fails unless exactly one message
    * arrives.
    */
-  public String play(Installation installation, Home home, Terminal terminal) {
+  public String play(Installation installation, StackDirectory home, Terminal terminal) {
     CountDownLatch killed = new CountDownLatch(1);
     receiver.respondWith(
         (request, response) ->

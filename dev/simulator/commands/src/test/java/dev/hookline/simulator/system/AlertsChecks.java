@@ -12,7 +12,7 @@ import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,11 +28,13 @@ record AlertsChecks(Path home, AlertsDemo demo) {
   private static final String TEXT = "The numbers of acme are incomplete: a conflict";
 
   private Installation target() {
-    return Installation.load(new Home(home).installationFile(), System.getenv());
+    return Installation.load(new StackDirectory(home).installationFile(), System.getenv());
   }
 
   void theDemoGivesOneMessageWhichTheCommandsShow() throws IOException {
-    assertThat(demo.play(target(), new Home(home), new Terminal(System.out, System.out, false, 0)))
+    assertThat(
+            demo.play(
+                target(), new StackDirectory(home), new Terminal(System.out, System.out, false, 0)))
         .startsWith("Exactly one message");
     String id =
         run("outbox", "list", "--state=sent", "--to=team", "--limit=1000")

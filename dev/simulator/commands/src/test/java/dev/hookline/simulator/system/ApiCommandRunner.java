@@ -11,7 +11,7 @@ import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.process.ChildProcess;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ public final class ApiCommandRunner implements AutoCloseable {
   public ApiCommandRunner(Path home, FakeApiServer api) {
     this.api = api;
     this.home = home;
-    target = Installation.load(new Home(home).installationFile(), Map.of());
+    target = Installation.load(new StackDirectory(home).installationFile(), Map.of());
     environment =
         Map.of(
             "HOOKLINE_HOME",

@@ -11,7 +11,7 @@ import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ abstract class CompletenessChecks {
 
   CompletenessChecks(Path home) {
     this.home = home;
-    target = Installation.load(new Home(home).installationFile(), Map.of());
+    target = Installation.load(new StackDirectory(home).installationFile(), Map.of());
     commands = new ApiCommandRunner(home, new FakeApiServer(Instant.now()));
   }
 

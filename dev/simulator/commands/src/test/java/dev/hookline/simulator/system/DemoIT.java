@@ -11,7 +11,7 @@ import dev.hookline.simulator.demo.DemoOrders;
 import dev.hookline.simulator.demo.DemoWorkload;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.process.ChildProcess;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -118,7 +118,7 @@ class DemoIT {
   @Test
   void aLaterRunWouldSendOnlyWhatThisOneLeftOut() throws IOException {
     Installation installation =
-        Installation.load(new Home(HOME).installationFile(), System.getenv());
+        Installation.load(new StackDirectory(HOME).installationFile(), System.getenv());
     Instant now = Instant.now();
     String id =
         installation
@@ -143,7 +143,7 @@ class DemoIT {
     assertThat(query.find()).isTrue();
 
     Installation installation =
-        Installation.load(new Home(HOME).installationFile(), System.getenv());
+        Installation.load(new StackDirectory(HOME).installationFile(), System.getenv());
     assertThat(installation.analyst().text(query.group(1), "TSV").lines())
         .containsExactlyInAnyOrder("eur\t" + sums.get("eur"), "usd\t" + sums.get("usd"));
   }

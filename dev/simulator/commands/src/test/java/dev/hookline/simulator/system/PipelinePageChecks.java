@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.status.Figure;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.net.URI;
@@ -28,8 +28,8 @@ abstract class PipelinePageChecks {
   private final boolean hasRedis;
 
   PipelinePageChecks(Path home) {
-    installation = Installation.load(new Home(home).installationFile(), System.getenv());
-    hasRedis = new Home(home).state().orElseThrow().has("redis");
+    installation = Installation.load(new StackDirectory(home).installationFile(), System.getenv());
+    hasRedis = new StackDirectory(home).state().orElseThrow().has("redis");
   }
 
   @Test

@@ -8,7 +8,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ public record StackUnderTest(Path home, Map<String, String> environment) {
 
   /** Reads the installation file of the stack. */
   public Installation installation() {
-    return Installation.load(new Home(home).installationFile(), environment);
+    return Installation.load(new StackDirectory(home).installationFile(), environment);
   }
 
   /** Sends a webhook of GitHub until it is acknowledged. */
@@ -103,7 +103,7 @@ public record StackUnderTest(Path home, Map<String, String> environment) {
   }
 
   StackState state() {
-    return new Home(home).state().orElseThrow();
+    return new StackDirectory(home).state().orElseThrow();
   }
 
   List<ProcessHandle> processes() {

@@ -8,7 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.config.Secret;
 import dev.hookline.config.StackCredentials;
 import dev.hookline.provider.HubSignature;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackDirectory;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -43,7 +43,8 @@ final class Stranger {
 
   Stranger(StackUnderTest stack) {
     this.stack = stack;
-    installation = Installation.load(new Home(stack.home()).installationFile(), System.getenv());
+    installation =
+        Installation.load(new StackDirectory(stack.home()).installationFile(), System.getenv());
     credentials = new StackCredentials(installation.credentials().orElseThrow());
   }
 

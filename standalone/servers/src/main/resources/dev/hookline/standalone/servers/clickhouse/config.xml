@@ -9,7 +9,7 @@
   <background_streaming_schedule_pool_size>16</background_streaming_schedule_pool_size>
   <!-- By default a thread reads the memory usage 20 times a second. -->
   <memory_worker_period_ms>1000</memory_worker_period_ms>
-  <!-- Each refresh of an own table drops its old copy. By default, that copy stays on the disk for 8 minutes. -->
+  <!-- Each refresh of a derived table drops its old copy. By default, that copy stays on the disk for 8 minutes. -->
   <database_atomic_delay_before_drop_table_sec>0</database_atomic_delay_before_drop_table_sec>
 
   <!-- A part is on the disk before its insert is acknowledged, and before a merge removes its sources. -->

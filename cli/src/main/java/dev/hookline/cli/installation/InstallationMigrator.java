@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
-public final class Migrations {
+public final class InstallationMigrator {
 
   /**
    * The outcome of {@link #apply}.
@@ -28,7 +28,7 @@ public final class Migrations {
    */
   public record Result(List<String> changes, boolean createdDatabase) {}
 
-  private Migrations() {}
+  private InstallationMigrator() {}
 
   /**
    * Applies what is missing: the schema first, so that no record waits for a table. If the database

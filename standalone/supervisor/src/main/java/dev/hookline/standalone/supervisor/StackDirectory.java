@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param directory absolute
  */
-public record Home(Path directory) {
+public record StackDirectory(Path directory) {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
@@ -63,7 +63,8 @@ public record Home(Path directory) {
   /**
    * Locks a subdirectory.
    *
-   * @param error the message if another process has the lock; {@code %s} stands for this home
+   * @param error the message if another process has the lock; {@code %s} stands for this data
+   *     directory
    */
   DirectoryLock lock(String subdirectory, String error) {
     try {
@@ -109,7 +110,8 @@ public record Home(Path directory) {
   }
 
   /**
-   * The user's tables belong in the home: an archive may be read-only, and an upgrade replaces it.
+   * The user's tables belong in the data directory: an archive may be read-only, and an upgrade
+   * replaces it.
    */
   void copyTablesOfArchive(Path archive) {
     Path shipped = archive.resolve("conf/tables");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class MigrationsIT {
+class InstallationMigratorIT {
 
   @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
@@ -53,8 +53,8 @@ class MigrationsIT {
   void aNewPrefixIsRefusedUntilTheTopicOfTheStoredEventsIsGone() throws Exception {
     Installation previous = withPrefix("old.");
     Installation next = withPrefix("new.");
-    Migrations.apply(withPrefix("neighbour."));
-    Migrations.apply(previous);
+    InstallationMigrator.apply(withPrefix("neighbour."));
+    InstallationMigrator.apply(previous);
     try (WebhookLog log = new WebhookLog(previous.kafka());
         Admin admin = Admin.create(previous.kafka().clientSettings())) {
       String topicId =
@@ -66,15 +66,15 @@ class MigrationsIT {
                       "INSERT INTO normalized_events (topic_id, received_at) SELECT {id:String}, now()")
                   .bind("id", topicId));
 
-      assertThat(Migrations.apply(previous).changes()).isEmpty();
-      assertThatThrownBy(() -> Migrations.apply(next))
+      assertThat(InstallationMigrator.apply(previous).changes()).isEmpty();
+      assertThatThrownBy(() -> InstallationMigrator.apply(next))
           .hasMessageContainingAll("new.webhook-events", "came from old.webhook-events");
 
       admin.deleteTopics(List.of("old.webhook-events")).all().get();
       await()
           .atMost(TIMEOUT)
           .until(() -> !admin.listTopics().names().get().contains("old.webhook-events"));
-      assertThat(Migrations.apply(next).changes())
+      assertThat(InstallationMigrator.apply(next).changes())
           .hasSize(2)
           .allMatch(line -> line.startsWith("created topic new."));
     }
@@ -86,7 +86,7 @@ class MigrationsIT {
     ClickHouseClient server =
         new ClickHouseClient(
             URI.create(clickHouse.httpUrl()), clickHouse.user(), clickHouse.password(), "system");
-    Migrations.apply(installation);
+    InstallationMigrator.apply(installation);
     try (WebhookLog log = new WebhookLog(installation.kafka());
         Admin admin = Admin.create(installation.kafka().clientSettings())) {
       await().atMost(TIMEOUT).ignoreExceptions().until(log::now, Objects::nonNull);
@@ -97,14 +97,14 @@ class MigrationsIT {
           .all()
           .get();
     }
-    Migrations.apply(installation);
+    InstallationMigrator.apply(installation);
     assertThat(RecoveryState.read(installation.analyst())).isEqualTo(RecoveryState.RECOVERED);
 
     server.execute(Sql.of("DROP DATABASE hookline SYNC"));
 
-    assertThat(Migrations.apply(installation).changes())
+    assertThat(InstallationMigrator.apply(installation).changes())
         .anyMatch(line -> line.contains("recover --backup"));
-    Migrations.apply(installation); // as at the next start
+    InstallationMigrator.apply(installation); // as at the next start
     installation
         .requireWriter()
         .execute(Sql.of("INSERT INTO audits (audited_at, ok) SELECT now(), true"));

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class HomeTest {
+class StackDirectoryTest {
 
   @TempDir private Path directory;
 
@@ -26,7 +26,7 @@ class HomeTest {
 
   @Test
   void aStateIsReadAsItWasWrittenAndNoHalfFileIsLeft() throws Exception {
-    Home home = new Home(directory.resolve("home"));
+    StackDirectory home = new StackDirectory(directory.resolve("home"));
     assertThat(home.state()).isEmpty();
     StackState written = state(ProcessRef.self());
     home.write(written);
@@ -40,7 +40,7 @@ class HomeTest {
 
   @Test
   void aStateOfANewerReleaseIsReadWithoutWhatIsUnknown() throws Exception {
-    Home home = new Home(directory);
+    StackDirectory home = new StackDirectory(directory);
     home.write(state(ProcessRef.self()));
     Path file = directory.resolve("state.json");
     Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"new_field\":1,"));
@@ -58,7 +58,7 @@ class HomeTest {
 
   @Test
   void stoppingAStackWhoseSupervisorIsGoneTouchesNoProcessWithItsId() {
-    Home home = new Home(directory);
+    StackDirectory home = new StackDirectory(directory);
     ProcessRef self = ProcessRef.self();
     home.write(state(new ProcessRef(self.pid(), self.startTicks() - 1)));
     assertThat(StackStopper.stop(home, step -> {})).isEmpty();
