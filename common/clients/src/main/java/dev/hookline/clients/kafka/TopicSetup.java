@@ -1,10 +1,8 @@
 package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.config.Size;
-import dev.hookline.contract.RecordLimit;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Topics;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,22 +30,18 @@ import org.apache.kafka.common.errors.TopicExistsException;
  */
 public final class TopicSetup {
 
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int REPLICAS = 3;
 
   private static final List<String> TOPICS =
       List.of(Topics.WEBHOOK_EVENTS, Topics.WEBHOOK_EVENTS_DLQ);
 
-  private final String bootstrapServers;
-  private final String prefix;
+  private final KafkaConfig kafka;
   private final Admin admin;
   private final boolean sync;
   private final boolean validateOnly;
 
-  private TopicSetup(
-      String bootstrapServers, String prefix, Admin admin, boolean sync, boolean validateOnly) {
-    this.bootstrapServers = bootstrapServers;
-    this.prefix = prefix;
+  private TopicSetup(KafkaConfig kafka, Admin admin, boolean sync, boolean validateOnly) {
+    this.kafka = kafka;
     this.admin = admin;
     this.sync = sync;
     this.validateOnly = validateOnly;
@@ -58,16 +52,10 @@ public final class TopicSetup {
    * authentication. Each request may take 60 s.
    */
   public static List<String> apply(String bootstrapServers) {
-    int timeoutMillis = Math.toIntExact(TIMEOUT.toMillis());
-    return apply(
-        bootstrapServers,
-        /* prefix= */ "",
-        Map.of(
-            CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
-            CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, timeoutMillis,
-            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMillis),
-        RecordLimit.DEFAULT.max(),
-        /* sync= */ true);
+    KafkaConfig kafka = new KafkaConfig(bootstrapServers, KafkaAccess.NONE);
+    Map<String, Object> settings = kafka.clientSettings();
+    settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, KafkaConfig.CALL_TIMEOUT_MILLIS);
+    return apply(kafka, settings, /* sync= */ true);
   }
 
   /**
@@ -78,27 +66,16 @@ public final class TopicSetup {
    * @throws HooklineException when Kafka does not respond or rejects a request
    */
   public static List<String> apply(KafkaConfig kafka, boolean sync) {
-    return apply(
-        kafka.bootstrapServers(),
-        kafka.prefix().orElse(""),
-        kafka.clientSettings(),
-        kafka.maxRecordSize(),
-        sync);
+    return apply(kafka, kafka.clientSettings(), sync);
   }
 
-  private static List<String> apply(
-      String bootstrapServers,
-      String prefix,
-      Map<String, Object> clientSettings,
-      Size maxRecordSize,
-      boolean sync) {
-    try (Admin admin = KafkaErrors.open(bootstrapServers, () -> Admin.create(clientSettings))) {
-      TopicSetup setup =
-          new TopicSetup(bootstrapServers, prefix, admin, sync, /* validateOnly= */ false);
+  private static List<String> apply(KafkaConfig kafka, Map<String, Object> settings, boolean sync) {
+    try (Admin admin = KafkaErrors.open(kafka.bootstrapServers(), () -> Admin.create(settings))) {
+      TopicSetup setup = new TopicSetup(kafka, admin, sync, /* validateOnly= */ false);
       Set<String> existing = setup.await("listing the topics", admin.listTopics().names());
       List<String> report = new ArrayList<>();
       for (String topic : TOPICS) {
-        report.addAll(setup.setUp(topic, existing, maxRecordSize));
+        report.addAll(setup.setUp(topic, existing));
       }
       return report;
     }
@@ -109,12 +86,11 @@ public final class TopicSetup {
     String servers = kafka.bootstrapServers();
     List<String> problems = new ArrayList<>();
     try (Admin admin = KafkaErrors.open(servers, () -> Admin.create(kafka.clientSettings()))) {
-      TopicSetup setup =
-          new TopicSetup(servers, kafka.prefix().orElse(""), admin, sync, /* validateOnly= */ true);
+      TopicSetup setup = new TopicSetup(kafka, admin, sync, /* validateOnly= */ true);
       Set<String> existing = setup.await("listing the topics", admin.listTopics().names());
       for (String topic : TOPICS) {
         try {
-          setup.setUp(topic, existing, kafka.maxRecordSize());
+          setup.setUp(topic, existing);
         } catch (HooklineException e) {
           problems.add(e.getMessage());
         }
@@ -125,11 +101,12 @@ public final class TopicSetup {
     return problems;
   }
 
-  private List<String> setUp(String topic, Set<String> existing, Size maxRecordSize) {
-    int maxRecordBytes = (int) maxRecordSize.bytes();
-    return existing.contains(prefix + topic)
-        ? correct(prefix + topic, maxRecordBytes)
-        : create(prefix + topic, maxRecordBytes).stream().toList();
+  private List<String> setUp(String topic, Set<String> existing) {
+    String name = kafka.prefix().orElse("") + topic;
+    int maxRecordBytes = (int) kafka.maxRecordSize().bytes();
+    return existing.contains(name)
+        ? correct(name, maxRecordBytes)
+        : create(name, maxRecordBytes).stream().toList();
   }
 
   /**
@@ -254,7 +231,7 @@ public final class TopicSetup {
       // The client's default.api.timeout.ms bounds the wait.
       return future.get();
     } catch (ExecutionException e) {
-      throw KafkaErrors.of(bootstrapServers, operation, e.getCause());
+      throw KafkaErrors.of(kafka.bootstrapServers(), operation, e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted while setting up the topics", e);
