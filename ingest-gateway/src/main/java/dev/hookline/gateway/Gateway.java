@@ -54,15 +54,6 @@ public final class Gateway implements AutoCloseable {
    * Starts a gateway and returns when it listens. If neither Kafka nor an outbox is available, the
    * gateway is not ready. If Redis is unavailable, it accepts deliveries without claims.
    *
-   * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
-   */
-  public static Gateway start(GatewayConfig config, Clock clock) {
-    return start(() -> config, clock);
-  }
-
-  /**
-   * Starts a gateway that reloads its settings.
-   *
    * @param loader loads the settings, now and then every second; a failure of the first load is
    *     thrown
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings

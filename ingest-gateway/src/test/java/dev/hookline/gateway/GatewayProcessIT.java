@@ -424,7 +424,7 @@ class GatewayProcessIT {
 
   @Test
   void anInvalidKafkaAddressIsAStartFailureThatNamesTheSetting() {
-    assertThatThrownBy(() -> Gateway.start(Configs.inMemory("no port"), Clock.systemUTC()))
+    assertThatThrownBy(() -> Gateway.start(() -> Configs.inMemory("no port"), Clock.systemUTC()))
         .isInstanceOf(StartException.class)
         .hasMessageStartingWith("kafka.bootstrapServers: ");
   }

@@ -65,15 +65,12 @@ public final class GatewayServer implements AutoCloseable {
     organisations = new OrganisationRegistry(config.organisations(), metrics);
     DeliveryValidator validator = new DeliveryValidator(organisations);
     RecordLimit recordLimit = new RecordLimit(config.kafka().maxRecordSize());
+    MonthLimit months = new MonthLimit(System::nanoTime);
+    WebhookHandler handler =
+        new WebhookHandler(validator, recordLimit, claims, publisher, writers, metrics, months);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
-            validator,
-            new WebhookHandler(validator, recordLimit, claims, publisher, writers, metrics),
-            requests,
-            limits.requestTimeout(),
-            clock,
-            timer,
-            metrics);
+            validator, handler, requests, limits.requestTimeout(), clock, timer, metrics);
     server =
         HttpServers.create(
             config.listen(), THREADS, javalin -> configure(javalin, config, endpoint, metrics));

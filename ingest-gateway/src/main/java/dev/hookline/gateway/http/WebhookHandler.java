@@ -73,23 +73,6 @@ final class WebhookHandler {
       ClaimService claims,
       EventPublisher publisher,
       Executor writers,
-      GatewayMetrics metrics) {
-    this(
-        validator,
-        recordLimit,
-        claims,
-        publisher,
-        writers,
-        metrics,
-        new MonthLimit(System::nanoTime));
-  }
-
-  WebhookHandler(
-      DeliveryValidator validator,
-      RecordLimit recordLimit,
-      ClaimService claims,
-      EventPublisher publisher,
-      Executor writers,
       GatewayMetrics metrics,
       MonthLimit months) {
     this.months = months;

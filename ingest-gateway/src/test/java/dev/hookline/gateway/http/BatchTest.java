@@ -51,7 +51,13 @@ class BatchTest implements EventPublisher {
           () -> Optional.of("t"));
   private final WebhookHandler handler =
       new WebhookHandler(
-          validator, new RecordLimit(Size.parse("1MiB")), claims, this, Runnable::run, metrics);
+          validator,
+          new RecordLimit(Size.parse("1MiB")),
+          claims,
+          this,
+          Runnable::run,
+          metrics,
+          new MonthLimit(System::nanoTime));
   private volatile Function<String, CompletableFuture<PublishOutcome>> outcomeOfId =
       id -> CompletableFuture.completedFuture(CONFIRMED);
 

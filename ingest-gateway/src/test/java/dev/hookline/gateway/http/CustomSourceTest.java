@@ -51,7 +51,8 @@ class CustomSourceTest implements EventPublisher {
               () -> Optional.of("topic")),
           this,
           Runnable::run,
-          metrics);
+          metrics,
+          new MonthLimit(System::nanoTime));
 
   @Test
   void aDescriptionInTheSettingsReplacesTheShippedOne() {

@@ -48,7 +48,7 @@ class DegradationIT {
   }
 
   private void start(GatewayConfig config) throws Exception {
-    gateway = Gateway.start(config, Clock.systemUTC());
+    gateway = Gateway.start(() -> config, Clock.systemUTC());
     sender = new ProviderClient(gateway.port());
     admin = new Admin(gateway.adminPort());
     awaitClaims(sender, admin);
@@ -86,7 +86,8 @@ class DegradationIT {
     ProviderClient.Request request = sender.github("push", BODY);
     assertThat(request.send().status()).isEqualTo(202);
     assertThat(request.send().status()).isEqualTo(200);
-    try (Gateway other = Gateway.start(config(), Clock.systemUTC())) {
+    GatewayConfig otherConfig = config();
+    try (Gateway other = Gateway.start(() -> otherConfig, Clock.systemUTC())) {
       ProviderClient toOther = new ProviderClient(other.port());
       awaitClaims(toOther, new Admin(other.adminPort()));
       Response response =

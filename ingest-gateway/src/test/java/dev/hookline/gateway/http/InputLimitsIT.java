@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.Gateway;
+import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
@@ -106,11 +107,9 @@ class InputLimitsIT extends RunningGateway {
 
   @Test
   void returns408ForASlowBodyWithinTheRequestTimeout() throws Exception {
-    try (Gateway impatient =
-            Gateway.start(
-                Configs.withRequestTimeout(
-                    Configs.inMemory(STACK.kafka().bootstrapServers()), "4s"),
-                Clock.systemUTC());
+    GatewayConfig config =
+        Configs.withRequestTimeout(Configs.inMemory(STACK.kafka().bootstrapServers()), "4s");
+    try (Gateway impatient = Gateway.start(() -> config, Clock.systemUTC());
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), impatient.port())) {
       socket.setSoTimeout((int) TIMEOUT.toMillis());
       long startNanos = System.nanoTime();

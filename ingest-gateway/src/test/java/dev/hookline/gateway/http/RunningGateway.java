@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.gateway.Gateway;
+import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
@@ -34,9 +35,8 @@ abstract class RunningGateway {
   @BeforeAll
   static void start() throws Exception {
     topic = new EventsTopic(STACK.kafka().bootstrapServers()).create();
-    gateway =
-        Gateway.start(
-            Configs.inMemory(STACK.kafka().bootstrapServers()), Clock.fixed(NOW, ZoneOffset.UTC));
+    GatewayConfig config = Configs.inMemory(STACK.kafka().bootstrapServers());
+    gateway = Gateway.start(() -> config, Clock.fixed(NOW, ZoneOffset.UTC));
     sender = new ProviderClient(gateway.port());
     await("a first delivery to be accepted")
         .atMost(Duration.ofSeconds(60))

@@ -79,7 +79,14 @@ class SignedTextPropertyTest implements EventPublisher {
       new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty);
   private final WebhookHandler handler =
-      new WebhookHandler(validator, RecordLimit.DEFAULT, claims, this, Runnable::run, metrics);
+      new WebhookHandler(
+          validator,
+          RecordLimit.DEFAULT,
+          claims,
+          this,
+          Runnable::run,
+          metrics,
+          new MonthLimit(System::nanoTime));
   private final Set<Reading> accepted = new HashSet<>();
 
   private boolean milliseconds;

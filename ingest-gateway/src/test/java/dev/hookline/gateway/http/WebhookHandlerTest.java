@@ -68,7 +68,8 @@ class WebhookHandlerTest {
         new ClaimService(claimStore, () -> topicId),
         publisher,
         Runnable::run,
-        new GatewayMetrics());
+        new GatewayMetrics(),
+        new MonthLimit(System::nanoTime));
   }
 
   /** Publishes nothing. The test completes each outcome by hand. */

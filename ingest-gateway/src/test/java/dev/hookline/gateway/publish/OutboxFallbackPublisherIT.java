@@ -150,20 +150,19 @@ class OutboxFallbackPublisherIT {
 
   private Gateway start(String kafka, Duration deadline) {
     GatewayConfig defaults = Configs.inMemory(kafka);
-    Gateway gateway =
-        Gateway.start(
-            new GatewayConfig(
-                defaults.listen(),
-                defaults.admin(),
-                defaults.allowedHosts(),
-                defaults.demo(),
-                GatewayConfig.Durability.KAFKA_OR_OUTBOX,
-                outbox,
-                defaults.kafka(),
-                defaults.redis(),
-                new GatewayConfig.Limits(defaults.limits().maxInFlightBytes(), 10, deadline),
-                defaults.organisations()),
-            Clock.systemUTC());
+    GatewayConfig config =
+        new GatewayConfig(
+            defaults.listen(),
+            defaults.admin(),
+            defaults.allowedHosts(),
+            defaults.demo(),
+            GatewayConfig.Durability.KAFKA_OR_OUTBOX,
+            outbox,
+            defaults.kafka(),
+            defaults.redis(),
+            new GatewayConfig.Limits(defaults.limits().maxInFlightBytes(), 10, deadline),
+            defaults.organisations());
+    Gateway gateway = Gateway.start(() -> config, Clock.systemUTC());
     admin = new Admin(gateway.adminPort());
     return gateway;
   }
