@@ -7,7 +7,6 @@ import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.RecoveryState;
-import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -38,29 +37,23 @@ public final class InstallationMigrator {
    */
   public static Result apply(Installation installation) {
     List<String> done = new ArrayList<>();
-    boolean createdDatabase;
-    try {
-      MigrationReport report = new Migrator(installation.migration()).migrate();
-      createdDatabase = report.isNewDatabase();
-      Stream.concat(report.applied().stream(), report.appliedViews().stream())
-          .forEach(file -> done.add("applied " + file + " to " + report.database()));
-      for (String view : report.droppedViews()) {
-        done.add("dropped the view " + view + ", which this release does not have");
-      }
-      if (!report.denied().isEmpty()) {
-        done.add(
-            "the migration's user may not run these statements; ask an administrator to run them, or to run 'hookline migrate':");
-        report.denied().forEach(statement -> done.add(statement + ";"));
-      }
-    } catch (MigrationException e) {
-      throw HooklineException.error(e.getMessage(), e);
+    MigrationReport report = new Migrator(installation.migration()).migrate();
+    Stream.concat(report.applied().stream(), report.appliedViews().stream())
+        .forEach(file -> done.add("applied " + file + " to " + report.database()));
+    for (String view : report.droppedViews()) {
+      done.add("dropped the view " + view + ", which this release does not have");
     }
-    if (createdDatabase) {
+    if (!report.denied().isEmpty()) {
+      done.add(
+          "the migration's user may not run these statements; ask an administrator to run them, or to run 'hookline migrate':");
+      report.denied().forEach(statement -> done.add(statement + ";"));
+    }
+    if (report.isNewDatabase()) {
       markIfLost(installation).ifPresent(done::add);
     }
     requireSamePrefix(installation);
     done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
-    return new Result(done, createdDatabase);
+    return new Result(done, report.isNewDatabase());
   }
 
   /** Returns the advice to recover, if the new database replaces one that had events. */
