@@ -88,9 +88,12 @@ public interface Provider {
    */
   Identification identify(Delivery delivery, ContentType contentType);
 
-  /** Predicts the event id that {@link #identify} will give to an outgoing JSON webhook. */
+  /**
+   * Predicts the event id that {@link #identify} will give to an outgoing JSON webhook. The default
+   * suits {@link Identification#byContent}.
+   */
   default String eventId(OutgoingWebhook webhook) {
-    return webhook.deliveryId();
+    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
   }
 
   /**

@@ -46,11 +46,6 @@ public final class GitProvider extends HubSignatureProvider {
   }
 
   @Override
-  public String eventId(OutgoingWebhook webhook) {
-    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
-  }
-
-  @Override
   public Optional<String> eventTypeField() {
     return Optional.of(TYPE);
   }

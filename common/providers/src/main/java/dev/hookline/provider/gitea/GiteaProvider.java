@@ -49,11 +49,6 @@ public final class GiteaProvider extends HubSignatureProvider {
   }
 
   @Override
-  public String eventId(OutgoingWebhook webhook) {
-    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
-  }
-
-  @Override
   public PathTree requiredFields(String eventType) {
     return GiteaPayloads.requiredFields(eventType);
   }

@@ -55,6 +55,11 @@ public final class GitHubProvider extends HubSignatureProvider {
   }
 
   @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return webhook.deliveryId();
+  }
+
+  @Override
   public PathTree requiredFields(String eventType) {
     return GitHubPayloads.requiredFields(eventType);
   }

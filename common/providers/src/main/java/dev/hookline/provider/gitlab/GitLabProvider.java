@@ -101,11 +101,6 @@ public final class GitLabProvider implements Provider {
   }
 
   @Override
-  public String eventId(OutgoingWebhook webhook) {
-    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
-  }
-
-  @Override
   public Optional<String> eventTypeField() {
     return Optional.of(TYPE_FIELD);
   }

@@ -70,11 +70,6 @@ public final class JiraProvider extends HubSignatureProvider {
   }
 
   @Override
-  public String eventId(OutgoingWebhook webhook) {
-    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
-  }
-
-  @Override
   public Optional<String> eventTypeField() {
     return Optional.of(EVENT_FIELD);
   }
