@@ -96,7 +96,7 @@ class AuditPrinterTest {
         AuditReport.Coverage.NONE,
         new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
-        new AuditReport.Views(8, differing, 0),
+        new AuditReport.Aggregates(8, 0, differing),
         new AuditReport.Objects(0, 0, 0),
         application,
         List.of());

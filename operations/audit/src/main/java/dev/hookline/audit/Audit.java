@@ -195,8 +195,8 @@ public final class Audit {
     Recounts recounts = new Recounts(clickHouse, () -> hasGrown(log, offsets), progress);
     progress.accept(RECOUNTING);
     AuditQueries hourly = since.isPresent() ? nearChangedHours(clickHouse, queries) : queries;
-    Recounts.Hours hours = recounts.hours(hourly.aggregateSummary());
-    Recounts.View view = recounts.view(hourly.viewSummary());
+    Recounts.Summary hours = recounts.run(hourly.aggregateSummary());
+    Recounts.Summary view = recounts.run(hourly.viewSummary());
     List<ObjectFindings> objects;
     Optional<String> unsettled = settled ? Optional.empty() : Optional.of(waiter.reason());
     try (ObjectComparison compared =
@@ -236,8 +236,8 @@ public final class Audit {
             offsets,
             coverage(startedAt, offsets),
             findings,
-            hours.summary(),
-            view.summary(),
+            hours.counts(),
+            view.counts(),
             AuditReport.Objects.of(objects),
             Optional.empty(),
             examples);

@@ -246,9 +246,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Compares v_events_by_hour with a recount of v_events, in one row: cells, differing_cells,
-   * fewer_cells (the view has fewer events than the table), and as arrays of up to {@link
-   * #MAX_CELLS} strings examples and fewer_examples.
+   * Compares v_events_by_hour with a recount of v_events, in one row like {@link
+   * #aggregateSummary}.
    */
   public Sql viewSummary() {
     String cells = fragments.fill(file("view_cells"));

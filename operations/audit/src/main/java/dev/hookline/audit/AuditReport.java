@@ -29,7 +29,7 @@ public record AuditReport(
     Coverage coverage,
     AuditComparison.Findings findings,
     Aggregates aggregates,
-    Views views,
+    Aggregates views,
     Objects objects,
     Optional<AuditCheck.Result> application,
     List<Example> examples) {
@@ -51,22 +51,14 @@ public record AuditReport(
   }
 
   /**
-   * The recount of the aggregates.
+   * The recount of an aggregate.
    *
-   * @param cells aggregate rows (cells) in the stored result or in the recount
+   * @param cells aggregate rows (cells) in the stored result or in the recount; for
+   *     v_events_by_hour, only those that were compared
    * @param unverified cells that could not be recounted
    * @param differing cells that differ from the recount
    */
   public record Aggregates(long cells, long unverified, long differing) {}
-
-  /**
-   * The recount of v_events_by_hour.
-   *
-   * @param cells cells that were compared
-   * @param differing cells that differ from the recount
-   * @param fewer differing cells in which the view counts too few events
-   */
-  public record Views(long cells, long differing, long fewer) {}
 
   /**
    * The comparison of the tables that keep the newest version of each object.
@@ -107,7 +99,7 @@ public record AuditReport(
         coverage,
         new AuditComparison(offsets).findings(),
         new Aggregates(0, 0, 0),
-        new Views(0, 0, 0),
+        new Aggregates(0, 0, 0),
         new Objects(0, 0, 0),
         Optional.empty(),
         List.of());

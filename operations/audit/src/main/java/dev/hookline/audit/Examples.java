@@ -30,10 +30,11 @@ final class Examples {
         .toList();
   }
 
-  static List<Example> of(Recounts.Hours hours, Recounts.View view, List<ObjectFindings> objects) {
+  static List<Example> of(
+      Recounts.Summary hours, Recounts.Summary view, List<ObjectFindings> objects) {
     List<Example> examples = new ArrayList<>();
-    examples.addAll(cells("aggregate_difference", hours.differing()));
-    examples.addAll(cells("view_difference", view.differing()));
+    examples.addAll(cells("aggregate_difference", hours));
+    examples.addAll(cells("view_difference", view));
     examples.addAll(objects(objects));
     return examples;
   }
@@ -49,8 +50,8 @@ final class Examples {
         .toList();
   }
 
-  private static List<Example> cells(String field, Recounts.Cells cells) {
-    return cells.texts().stream()
+  private static List<Example> cells(String field, Recounts.Summary recount) {
+    return recount.examples().stream()
         .limit(AuditComparison.EXAMPLES_PER_FIELD)
         .map(cell -> new Example(field, cell))
         .toList();

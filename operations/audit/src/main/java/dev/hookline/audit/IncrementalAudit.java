@@ -69,8 +69,8 @@ final class IncrementalAudit {
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
     // A later record may be counted in an hourly aggregate before its row is inserted.
     Recounts recounts = new Recounts(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
-    Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
-    Recounts.View view = recounts.view(queries.viewSummary());
+    Recounts.Summary hours = recounts.run(queries.aggregateSummary());
+    Recounts.Summary view = recounts.run(queries.viewSummary());
     List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);
     // Compare rows last, so that a restore of ClickHouse during the earlier steps is detected.
     AuditComparison.Findings findings;
@@ -92,8 +92,8 @@ final class IncrementalAudit {
             offsets,
             coverage,
             findings,
-            hours.summary(),
-            view.summary(),
+            hours.counts(),
+            view.counts(),
             AuditReport.Objects.of(objects),
             Optional.empty(),
             examples);

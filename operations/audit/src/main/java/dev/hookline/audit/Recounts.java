@@ -5,10 +5,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Recounts the aggregates in SQL. A cell is one row of an aggregate. While deliveries arrive, a
@@ -33,104 +31,46 @@ final class Recounts {
   }
 
   /**
-   * Recounts the hourly activity per person.
+   * Recounts one aggregate.
    *
-   * @param sql {@link AuditQueries#aggregateSummary}
+   * @param sql {@link AuditQueries#aggregateSummary} or {@link AuditQueries#viewSummary}
    */
-  Hours hours(Sql sql) throws InterruptedException {
-    return queryUntilStable(sql, Hours.class, Hours::differing, Hours::narrowedTo);
-  }
-
-  /**
-   * Recounts the view.
-   *
-   * @param sql {@link AuditQueries#viewSummary}
-   */
-  View view(Sql sql) throws InterruptedException {
-    return queryUntilStable(sql, View.class, View::differing, View::narrowedTo);
-  }
-
-  private <T> T queryUntilStable(
-      Sql sql, Class<T> type, Function<T, Cells> differing, BiFunction<T, Cells, T> narrowed)
-      throws InterruptedException {
-    T first = clickHouse.one(sql, type);
-    Cells firstCells = differing.apply(first);
-    if (firstCells.count == 0 || !deliveriesContinue.getAsBoolean()) {
+  Summary run(Sql sql) throws InterruptedException {
+    Summary first = clickHouse.one(sql, Summary.class);
+    if (first.differingCells == 0 || !deliveriesContinue.getAsBoolean()) {
       return first;
     }
-    progress.accept("deliveries arrive: counting " + firstCells.count + " cells again");
+    progress.accept("deliveries arrive: counting " + first.differingCells + " cells again");
     Sleeper.SYSTEM.sleep(Audit.FIRING_AND_FLUSH);
-    T second = clickHouse.one(sql, type);
-    Cells secondCells = differing.apply(second);
-    return firstCells.isComplete() && secondCells.isComplete()
-        ? narrowed.apply(second, secondCells.intersect(firstCells))
-        : second;
+    Summary second = clickHouse.one(sql, Summary.class);
+    return first.listsAllCells() && second.listsAllCells() ? second.narrowedTo(first) : second;
   }
 
   /**
-   * The recount of the hourly activity per person.
+   * The result of a recount.
    *
-   * @param cells cells in the stored result or in the recount
+   * @param cells see {@link AuditReport.Aggregates}
    * @param unverifiedCells cells that could not be recounted
    * @param differingCells cells that differ from the recount
+   * @param examples a description of each differing cell, up to {@link AuditQueries#MAX_CELLS} of
+   *     them
    */
-  record Hours(long cells, long unverifiedCells, long differingCells, SortedSet<String> examples) {
-    Cells differing() {
-      return new Cells(differingCells, examples);
+  record Summary(
+      long cells, long unverifiedCells, long differingCells, SortedSet<String> examples) {
+
+    boolean listsAllCells() {
+      return differingCells <= AuditQueries.MAX_CELLS;
     }
 
-    Hours narrowedTo(Cells both) {
-      return new Hours(cells, unverifiedCells, both.count, both.texts);
+    /** Keeps only the differences that the other recount has too. */
+    Summary narrowedTo(Summary other) {
+      SortedSet<String> both = new TreeSet<>(examples);
+      both.retainAll(other.examples);
+      return new Summary(cells, unverifiedCells, both.size(), both);
     }
 
-    AuditReport.Aggregates summary() {
+    AuditReport.Aggregates counts() {
       return new AuditReport.Aggregates(cells, unverifiedCells, differingCells);
-    }
-  }
-
-  /**
-   * The recount of v_events_by_hour.
-   *
-   * @param cells cells that were compared
-   * @param differingCells cells that differ from the recount
-   * @param fewerCells differing cells in which the view counts too few events
-   */
-  record View(
-      long cells,
-      long differingCells,
-      long fewerCells,
-      SortedSet<String> examples,
-      SortedSet<String> fewerExamples) {
-    Cells differing() {
-      return new Cells(differingCells, examples);
-    }
-
-    View narrowedTo(Cells both) {
-      Cells fewer = new Cells(fewerCells, fewerExamples).intersect(both);
-      return new View(cells, both.count, fewer.count, both.texts, fewer.texts);
-    }
-
-    AuditReport.Views summary() {
-      return new AuditReport.Views(cells, differingCells, fewerCells);
-    }
-  }
-
-  /**
-   * A number of cells, with their descriptions.
-   *
-   * @param count the total number of cells
-   * @param texts a description of each cell, up to {@link AuditQueries#MAX_CELLS} of them
-   */
-  record Cells(long count, SortedSet<String> texts) {
-
-    boolean isComplete() {
-      return count <= AuditQueries.MAX_CELLS;
-    }
-
-    Cells intersect(Cells other) {
-      SortedSet<String> both = new TreeSet<>(texts);
-      both.retainAll(other.texts);
-      return new Cells(both.size(), both);
     }
   }
 }

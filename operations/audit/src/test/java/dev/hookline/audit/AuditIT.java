@@ -225,7 +225,7 @@ class AuditIT extends AuditedLog {
             AuditReport.Coverage.NONE,
             new AuditComparison.Findings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
             new AuditReport.Aggregates(1, 2, 0),
-            new AuditReport.Views(3, 0, 0),
+            new AuditReport.Aggregates(3, 0, 0),
             new AuditReport.Objects(4, 0, 5),
             Optional.empty(),
             List.of(new AuditReport.Example("lost", "it's the event at partition 0, offset 3")));

@@ -14,7 +14,7 @@ class AuditReportTest {
 
   private static final Findings CLEAN = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 0, 0);
   private static final Findings DUPLICATES = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 4, 0);
-  private static final AuditReport.Views NO_VIEW = new AuditReport.Views(0, 0, 0);
+  private static final AuditReport.Aggregates NO_VIEW = new AuditReport.Aggregates(0, 0, 0);
 
   @Test
   void theJsonHasExactlyTheDocumentedFieldsInTheirOrder() {
@@ -82,7 +82,7 @@ class AuditReportTest {
     assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0))
         .containsExactly("expired");
     assertThat(failedFields(CLEAN, 1)).containsExactly("aggregate_difference");
-    assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0)).failedFields())
+    assertThat(report(true, CLEAN, 0, new AuditReport.Aggregates(5, 0, 1)).failedFields())
         .containsExactly("view_difference");
   }
 
@@ -103,7 +103,7 @@ class AuditReportTest {
   }
 
   private static AuditReport report(
-      boolean settled, Findings findings, long differing, AuditReport.Views views) {
+      boolean settled, Findings findings, long differing, AuditReport.Aggregates views) {
     return report(settled, findings, differing, views, 0);
   }
 
@@ -111,7 +111,7 @@ class AuditReportTest {
       boolean settled,
       Findings findings,
       long differing,
-      AuditReport.Views views,
+      AuditReport.Aggregates views,
       long differingObjects) {
     return new AuditReport(
         settled,

@@ -83,7 +83,7 @@ abstract class EventsByHourContract {
     insert(FIRST, ROWS);
     insert(SECOND, ROWS);
     assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 4 15.0");
-    assertThat(differing()).isEqualTo("1 1 0");
+    assertThat(differing()).isEqualTo("1 0 1");
     assertThat(summary().get(3))
         .contains(
             "2024-05-01T10:00Z acme github push: the rows say 2 events of 15 bytes on average, the"
@@ -96,10 +96,10 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void anUndercountedCellIsReportedSeparately() {
+  void anUndercountedCellDiffers() {
     insert(FIRST, ROWS);
     database.run("TRUNCATE TABLE DB.events_by_hour");
-    assertThat(differing()).isEqualTo("1 1 1");
+    assertThat(differing()).isEqualTo("1 0 1");
   }
 
   @Test
@@ -108,7 +108,7 @@ abstract class EventsByHourContract {
     database.run(
         "INSERT INTO DB.events_by_hour SELECT org, source, event_type, hour, ingest_block, events,"
             + " arrayReduce('avgState', [toUInt64(1)]) FROM DB.events_by_hour");
-    assertThat(differing()).isEqualTo("1 1 0");
+    assertThat(differing()).isEqualTo("1 0 1");
   }
 
   @Test
@@ -118,7 +118,7 @@ abstract class EventsByHourContract {
     database.run("TRUNCATE TABLE DB.events_by_hour");
     OffsetRanges before = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1)));
     Sql sql = new AuditQueries(before).viewSummary();
-    assertThat(database.rows(sql).get(0)).startsWith("0 0 0");
+    assertThat(database.rows(sql).get(0)).startsWith("0 2 0");
   }
 
   @Test
@@ -189,6 +189,7 @@ abstract class EventsByHourContract {
     return new AuditQueries(new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 10))));
   }
 
+  /** The numbers of compared, unverified and differing cells. */
   private String differing() {
     return String.join(" ", summary().subList(0, 3));
   }
