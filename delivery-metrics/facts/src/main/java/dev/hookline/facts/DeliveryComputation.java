@@ -1,6 +1,5 @@
 package dev.hookline.facts;
 
-import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.deployment.CorrectedDeployments;
 import dev.hookline.facts.deployment.FurtherTags;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
  */
 public final class DeliveryComputation {
   private final String org;
-  private final Catalog catalog;
   private final Names names;
   private final ScopeObjects objects;
   private final FactSink sink;
@@ -50,7 +48,6 @@ public final class DeliveryComputation {
   public DeliveryComputation(
       String org, People people, ScopeObjects scope, Collection<ModelObject> own, FactSink sink) {
     this.org = org;
-    this.catalog = scope.catalog();
     this.names = new Names(people, scope.directory());
     this.objects = scope;
     this.sink = sink;
@@ -59,7 +56,10 @@ public final class DeliveryComputation {
         .repositories()
         .forEach(
             (key, repository) ->
-                repositories.put(key, new RepositoryFacts(org, catalog, names, repository, sink)));
+                repositories.put(
+                    key,
+                    new RepositoryFacts(
+                        org, scope.directory().catalog(), names, repository, sink)));
     publish(scope);
   }
 
@@ -95,17 +95,17 @@ public final class DeliveryComputation {
   private void publish(ScopeObjects scope) {
     Map<String, Changes> changes = new TreeMap<>();
     repositories.forEach((key, repository) -> changes.put(key, repository.changes()));
-    Services finder = new Services(catalog, scope.directory(), changes);
+    Services finder = new Services(scope.directory(), changes);
     Map<String, List<Service>> byRepository = finder.assign(scope.reports());
     List<Service> services = byRepository.values().stream().flatMap(List::stream).toList();
-    CorrectedDeployments corrected = CorrectedDeployments.apply(catalog.corrections(), services);
+    CorrectedDeployments corrected = CorrectedDeployments.apply(scope.corrections(), services);
     services.forEach(service -> FurtherTags.exclude(service, corrected));
     List<Rollouts> rollouts = new ArrayList<>();
     repositories.forEach(
         (key, repository) -> rollouts.addAll(repository.updateRollouts(byRepository.get(key))));
 
-    Corrections corrections = new Corrections(catalog.corrections(), corrected, rollouts);
-    Blame blame = new Blame(rollouts, catalog.incidents(), corrections);
+    Corrections corrections = new Corrections(scope.corrections(), corrected, rollouts);
+    Blame blame = new Blame(rollouts, scope.directory().catalog().incidents(), corrections);
     retractions.forEach(Runnable::run);
     retractions.clear();
     for (IncidentCandidate incident : scope.incidentCandidates(blame)) {

@@ -1,6 +1,6 @@
 package dev.hookline.facts;
 
-import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.AlertIncident;
 import dev.hookline.facts.failure.Blame;
@@ -40,22 +40,23 @@ public final class ScopeObjects {
   private final Map<String, List<?>> layout = new HashMap<>();
 
   private final Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
-  private final Catalog catalog;
+  private final List<Correction> corrections;
   private final ServiceDirectory directory;
   private final List<IncidentCandidate> incidents;
 
   /**
    * Creates a scope whose repositories have no objects yet.
    *
+   * @param corrections those of the catalog's corrections that apply
    * @param keys the scope's repositories
    * @param routed its incidents, reports, issues and their transitions
    */
   public ScopeObjects(
-      Catalog catalog,
+      List<Correction> corrections,
       ServiceDirectory directory,
       Collection<String> keys,
       Collection<? extends ModelObject> routed) {
-    this.catalog = catalog;
+    this.corrections = corrections;
     this.directory = directory;
     repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
     keys.forEach(this::addRepository);
@@ -91,7 +92,8 @@ public final class ScopeObjects {
    * providers.
    */
   boolean canFollow(ScopeObjects newer, List<ModelObject> objects) {
-    return catalog.equals(newer.catalog)
+    return directory.catalog().equals(newer.directory.catalog())
+        && corrections.equals(newer.corrections)
         && layout.equals(newer.layout)
         && objects.stream()
             .map(RepositoryKey::of)
@@ -118,8 +120,8 @@ public final class ScopeObjects {
         unused -> new RepositoryObjects(key.source(), key.repoId()));
   }
 
-  Catalog catalog() {
-    return catalog;
+  List<Correction> corrections() {
+    return corrections;
   }
 
   /** Returns the objects by the key of their repository, with an empty unknown repository. */
@@ -173,7 +175,7 @@ public final class ScopeObjects {
     List<Issue> issues =
         withoutRepository
             .all(Issue.class)
-            .filter(issue -> IncidentCandidate.isIncident(issue, catalog))
+            .filter(issue -> IncidentCandidate.isIncident(issue, directory.catalog()))
             .toList();
     List<IncidentCandidate> candidates = new ArrayList<>();
     for (Issue issue : issues) {
@@ -184,9 +186,8 @@ public final class ScopeObjects {
               .filter(transition -> transition.origin().source().equals(source))
               .toList();
       for (IssueFact fact :
-          IssueFacts.compute(catalog, project, List.of(issue), history).issues()) {
-        candidates.add(
-            IncidentCandidate.of(issue, fact, Suspects.ofIssue(issue, catalog, directory)));
+          IssueFacts.compute(directory.catalog(), project, List.of(issue), history).issues()) {
+        candidates.add(IncidentCandidate.of(issue, fact, Suspects.ofIssue(issue, directory)));
       }
     }
     return candidates;

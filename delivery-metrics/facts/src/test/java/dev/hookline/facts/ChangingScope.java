@@ -52,7 +52,8 @@ public final class ChangingScope {
         known.values().stream().filter(object -> !own.containsKey(object)).toList();
     known = own;
     ScopeObjects scope =
-        new ScopeObjects(catalog, directory, directory.repositoryNames().all().keySet(), routed);
+        new ScopeObjects(
+            catalog.corrections(), directory, directory.repositoryNames().all().keySet(), routed);
     if (computation != null && computation.update(people, scope, removed, added)) {
       continued++;
     } else {

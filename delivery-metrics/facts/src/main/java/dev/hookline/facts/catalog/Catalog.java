@@ -69,28 +69,6 @@ public record Catalog(
     CatalogReader.read(Section.of("", document, /* checksPatterns= */ true));
   }
 
-  /** Returns this catalog with other corrections. */
-  public Catalog withCorrections(List<Correction> newCorrections) {
-    return new Catalog(
-        deployments,
-        production,
-        deployingJobs,
-        rollbackWorkflows,
-        incidents,
-        hotfixes,
-        releaseBranches,
-        mergeSubjects,
-        issues,
-        newCorrections,
-        services,
-        people,
-        teams,
-        agents,
-        bots,
-        timezone,
-        workingHours);
-  }
-
   /** Returns this catalog with each repository under the name that it has now. */
   public Catalog withRepositoryNames(UnaryOperator<String> currentName) {
     return new Catalog(

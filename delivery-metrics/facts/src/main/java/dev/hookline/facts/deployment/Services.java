@@ -26,7 +26,6 @@ public final class Services {
   /** The parts of a deployment that decide its services. */
   private record Route(String tag, String ref, String environment) {}
 
-  private final Catalog catalog;
   private final ServiceDirectory directory;
   private final Map<String, Changes> repositories;
   private final Map<String, List<Deployment>> deployments = new HashMap<>();
@@ -36,8 +35,7 @@ public final class Services {
    *
    * @param repositories by key, with {@link ServiceDirectory#UNKNOWN}
    */
-  public Services(Catalog catalog, ServiceDirectory directory, Map<String, Changes> repositories) {
-    this.catalog = catalog;
+  public Services(ServiceDirectory directory, Map<String, Changes> repositories) {
     this.directory = directory;
     this.repositories = repositories;
   }
@@ -49,7 +47,7 @@ public final class Services {
 
   private DeploymentRules rulesOf(List<Catalog.Service> entries, History history) {
     List<Catalog.Rule> rules = directory.rulesFor(history.repository().name());
-    return new DeploymentRules(catalog, rules, entries, history);
+    return new DeploymentRules(directory.catalog(), rules, entries, history);
   }
 
   private List<Deployment> find(String key, Changes changes, List<DeploymentReport> reports) {

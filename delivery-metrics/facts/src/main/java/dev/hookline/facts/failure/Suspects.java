@@ -41,7 +41,7 @@ public record Suspects(
    * <p>If a label or component fits several services, the project or repository decides only if it
    * has no more than one service in the catalog.
    */
-  public static Suspects ofIssue(Issue issue, Catalog catalog, ServiceDirectory directory) {
+  public static Suspects ofIssue(Issue issue, ServiceDirectory directory) {
     List<List<String>> servicesPerName =
         Stream.concat(Patterns.namesOfLabels(issue.labels()).stream(), issue.components().stream())
             .map(directory::servicesCalled)
@@ -56,7 +56,7 @@ public record Suspects(
     }
     String key = ServiceDirectory.key(issue.origin().source(), issue.repoId());
     boolean isJira = issue.origin().source().equals("jira");
-    List<String> listed = listedFor(directory.repositoryNames().withKey(key), catalog, directory);
+    List<String> listed = listedFor(directory.repositoryNames().withKey(key), directory);
     boolean hasAmbiguousName = servicesPerName.stream().anyMatch(services -> services.size() > 1);
     if (hasAmbiguousName && (listed.size() > 1 || (isJira && listed.isEmpty()))) {
       return AMBIGUOUS;
@@ -84,14 +84,13 @@ public record Suspects(
   }
 
   /** Returns the catalog's services of a Jira project or a repository. */
-  private static List<String> listedFor(
-      @Nullable Repository home, Catalog catalog, ServiceDirectory directory) {
+  private static List<String> listedFor(@Nullable Repository home, ServiceDirectory directory) {
     if (home == null || home.name().isEmpty()) {
       return List.of();
     }
     Stream<Catalog.Service> services =
         home.origin().source().equals("jira")
-            ? catalog.services().stream()
+            ? directory.catalog().services().stream()
                 .filter(service -> service.project().equalsIgnoreCase(home.name()))
             : directory.servicesIn(directory.withName(home.name())).stream();
     return services.map(Catalog.Service::name).toList();

@@ -66,9 +66,9 @@ final class CorrectionScopes {
     catalog.corrections().forEach(this::resolve);
   }
 
-  /** Returns the catalog with which each scope is computed. */
-  Catalog catalog() {
-    return catalog.withCorrections(List.copyOf(unambiguous));
+  /** Returns the corrections with which each scope is computed. */
+  List<Correction> unambiguous() {
+    return List.copyOf(unambiguous);
   }
 
   /** Returns the scope of an object: its {@link #homeOf home}, unless a correction moves it. */
@@ -85,7 +85,7 @@ final class CorrectionScopes {
   /** Returns the scope of an incident, a report or an object of a repository, by the rules. */
   static String homeOf(ModelObject object, ServiceDirectory directory) {
     if (object instanceof Issue issue) {
-      return Suspects.ofIssue(issue, directory.catalog(), directory).scope();
+      return Suspects.ofIssue(issue, directory).scope();
     } else if (object instanceof Incident incident) {
       return Suspects.ofService(incident.service(), directory).scope();
     } else if (object instanceof ServiceAlert alert) {

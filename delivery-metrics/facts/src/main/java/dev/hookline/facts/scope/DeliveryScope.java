@@ -2,7 +2,7 @@ package dev.hookline.facts.scope;
 
 import dev.hookline.facts.DeliveryComputation;
 import dev.hookline.facts.ScopeObjects;
-import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.incremental.Lookups;
 import dev.hookline.facts.people.People;
@@ -20,7 +20,7 @@ public final class DeliveryScope {
   final People people;
   final ServiceDirectory directory;
   private final String org;
-  private final Catalog catalog;
+  private final List<Correction> corrections;
   private final Set<RepositoryKey> repositories;
   private final List<ModelObject> routed;
   private volatile @Nullable Lookups lookups;
@@ -33,7 +33,7 @@ public final class DeliveryScope {
     this.people = people;
     this.repositories = Set.copyOf(repositories);
     this.directory = routes.directory();
-    this.catalog = routes.catalog();
+    this.corrections = routes.corrections();
     this.routed = routes.objectsOf(name);
   }
 
@@ -83,6 +83,6 @@ public final class DeliveryScope {
 
   private ScopeObjects input() {
     List<String> keys = repositories.stream().map(RepositoryKey::text).toList();
-    return new ScopeObjects(catalog, directory, keys, routed);
+    return new ScopeObjects(corrections, directory, keys, routed);
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.facts.scope;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.AlertIncident;
@@ -92,9 +93,9 @@ final class Routes {
     return directory;
   }
 
-  /** Returns the catalog with current names, and without ambiguous corrections. */
-  Catalog catalog() {
-    return corrections.catalog();
+  /** Returns the corrections that are not ambiguous, with current names. */
+  List<Correction> corrections() {
+    return corrections.unambiguous();
   }
 
   /** Returns the scopes that have objects, or whose objects a correction moves elsewhere. */

@@ -2,6 +2,7 @@ package dev.hookline.facts.scope;
 
 import dev.hookline.facts.Names;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.RepositoryNames;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.incremental.Lookups;
@@ -82,7 +83,7 @@ public final class ScopeRouter {
     Set<ModelObject> newObjects = without(added, removed);
     People previousPeople = people;
     ServiceDirectory previousDirectory = routes.directory();
-    Catalog previousCatalog = routes.catalog();
+    List<Correction> previousCorrections = routes.corrections();
 
     updatePeople(oldObjects, newObjects);
     RepositoryNames names = updateNames(oldObjects, newObjects);
@@ -95,7 +96,7 @@ public final class ScopeRouter {
         changed.add(scopeOf(key));
       }
     }
-    if (!routes.catalog().corrections().equals(previousCatalog.corrections())) {
+    if (!routes.corrections().equals(previousCorrections)) {
       // This is rare: a correction became ambiguous, or names a repository that was renamed.
       changed.addAll(scopes());
     }
