@@ -5,7 +5,6 @@ import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.AlertIncident;
 import dev.hookline.facts.failure.Blame;
 import dev.hookline.facts.failure.IncidentCandidate;
-import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.failure.Suspects;
 import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.RepositoryObjects;
@@ -49,7 +48,7 @@ public final class ScopeObjects {
    *
    * @param corrections those of the catalog's corrections that apply
    * @param keys the scope's repositories
-   * @param routed its incidents, reports, issues and their transitions
+   * @param routed its resolved incidents, reports, issues and their transitions
    */
   public ScopeObjects(
       List<Correction> corrections,
@@ -153,8 +152,7 @@ public final class ScopeObjects {
 
   private List<IncidentCandidate> findIncidentsWithoutAlerts() {
     List<IncidentCandidate> candidates = incidentsFromIssues();
-    for (Incident incident :
-        MergedIncidents.resolveAll(withoutRepository.all(Incident.class).toList())) {
+    for (Incident incident : withoutRepository.all(Incident.class).toList()) {
       candidates.add(
           IncidentCandidate.of(incident, Suspects.ofService(incident.service(), directory)));
     }

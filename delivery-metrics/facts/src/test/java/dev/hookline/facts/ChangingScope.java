@@ -2,9 +2,11 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.Fact;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Incident;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Repository;
 import java.util.ArrayList;
@@ -48,6 +50,10 @@ public final class ChangingScope {
         added.add(object);
       }
     }
+    MergedIncidents merged = new MergedIncidents();
+    TestObjects.only(Incident.class, routed).forEach(merged::add);
+    routed.replaceAll(
+        object -> object instanceof Incident incident ? merged.resolve(incident) : object);
     List<ModelObject> removed =
         known.values().stream().filter(object -> !own.containsKey(object)).toList();
     known = own;

@@ -1,7 +1,6 @@
 package dev.hookline.facts.failure;
 
 import dev.hookline.model.Incident;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,13 +14,6 @@ public final class MergedIncidents {
 
   private final Map<String, Incident> byId = new HashMap<>();
   private final Map<String, Set<Incident>> byTargetId = new HashMap<>();
-
-  /** Resolves each incident among the others. A second call changes nothing. */
-  public static List<Incident> resolveAll(Collection<Incident> incidents) {
-    MergedIncidents merged = new MergedIncidents();
-    incidents.forEach(merged::add);
-    return incidents.stream().map(merged::resolve).toList();
-  }
 
   /** Adds an incident, or a new version of it. */
   public void add(Incident incident) {
