@@ -144,9 +144,9 @@ public final class ScopeObjects {
         .forEach(incident -> candidates.add(incident.candidate()));
     candidates.sort(
         Comparator.comparing(IncidentCandidate::openedAt)
-            .thenComparing(IncidentCandidate::source)
-            .thenComparing(IncidentCandidate::id)
-            .thenComparing(IncidentCandidate::key));
+            .thenComparing(candidate -> candidate.ids().source())
+            .thenComparing(candidate -> candidate.ids().incidentId())
+            .thenComparing(candidate -> candidate.ids().issueKey()));
     return candidates;
   }
 

@@ -111,9 +111,8 @@ public final class AlertIncident {
   public IncidentCandidate candidate() {
     ServiceAlert first = alerts.get(0);
     return new IncidentCandidate(
-        first.origin().source(),
-        first.id(),
-        first.key(service),
+        IncidentCandidate.idsOf(
+            first, first.id(), first.key(service), "incident:" + first.id(), first.url()),
         first.title(),
         List.of(first.title(), first.label("alertname")),
         suspects,
@@ -121,9 +120,7 @@ public final class AlertIncident {
         isResolved ? endsAt : null,
         endsAt,
         /* namedDeployment= */ "",
-        whyNot,
-        first.url(),
-        "incident:" + first.id());
+        whyNot);
   }
 
   /** An alert that starts with the rollout that ends this incident belongs to that rollout. */

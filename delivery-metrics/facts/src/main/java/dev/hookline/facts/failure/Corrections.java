@@ -7,6 +7,7 @@ import dev.hookline.facts.deployment.Deployment;
 import dev.hookline.facts.deployment.Rollout;
 import dev.hookline.facts.deployment.Rollouts;
 import dev.hookline.facts.deployment.Service;
+import dev.hookline.facts.row.IncidentFact;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +67,8 @@ public final class Corrections {
    * no deployment, or several deployments.
    */
   @Nullable Correction of(IncidentCandidate incident) {
-    List<String> names =
-        Correction.namesOfIncident(incident.source(), incident.id(), incident.key());
+    IncidentFact.Ids ids = incident.ids();
+    List<String> names = Correction.namesOfIncident(ids.source(), ids.incidentId(), ids.issueKey());
     return corrections.stream()
         .filter(correction -> correction.isOfIncident() && names.contains(correction.incident()))
         .filter(

@@ -8,6 +8,7 @@ import dev.hookline.facts.row.IssueFact;
 import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Issue;
+import dev.hookline.model.ModelObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -16,16 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An incident from any source: an issue, an on-call tool, alerts or the API.
  *
- * @param key such as acme/shop#12 or SHOP-12
  * @param words its title, labels and components, which {@code incidents.external} may match
  * @param reworkUntil its resolution, or else its assumed end; null if it has neither
  * @param namedDeployment id of the deployment that it blames; may be empty
  * @param whyNot why it fails no deployment, whatever was deployed; null if it may
  */
 public record IncidentCandidate(
-    String source,
-    String id,
-    String key,
+    IncidentFact.Ids ids,
     String title,
     List<String> words,
     Suspects suspects,
@@ -33,9 +31,7 @@ public record IncidentCandidate(
     @Nullable Instant resolvedAt,
     @Nullable Instant reworkUntil,
     String namedDeployment,
-    @Nullable String whyNot,
-    String url,
-    String entityId) {
+    @Nullable String whyNot) {
 
   /** Returns whether an issue is an incident by the catalog, and is not deleted. */
   public static boolean isIncident(Issue issue, Catalog catalog) {
@@ -54,9 +50,8 @@ public record IncidentCandidate(
     words.addAll(issue.components());
     words.add(issue.title());
     return new IncidentCandidate(
-        issue.origin().source(),
-        Long.toString(issue.id()),
-        fact.issueKey(),
+        idsOf(
+            issue, Long.toString(issue.id()), fact.issueKey(), "issue:" + issue.id(), issue.url()),
         issue.title(),
         words,
         suspects,
@@ -64,17 +59,18 @@ public record IncidentCandidate(
         fact.resolvedAt(),
         fact.resolvedAt(),
         issue.namedDeployment(),
-        whyNot,
-        issue.url(),
-        "issue:" + issue.id());
+        whyNot);
   }
 
   /** Returns the incident of an on-call tool, after {@link MergedIncidents#resolve}. */
   public static IncidentCandidate of(Incident incident, Suspects suspects) {
     return new IncidentCandidate(
-        incident.origin().source(),
-        incident.id(),
-        incident.key(),
+        idsOf(
+            incident,
+            incident.id(),
+            incident.key(),
+            "incident:" + incident.number(),
+            incident.url()),
         incident.title(),
         List.of(incident.title()),
         suspects,
@@ -82,17 +78,13 @@ public record IncidentCandidate(
         incident.resolvedAt(),
         incident.resolvedAt(),
         "",
-        incident.urgency().equals("low") ? "low urgency" : null,
-        incident.url(),
-        "incident:" + incident.number());
+        incident.urgency().equals("low") ? "low urgency" : null);
   }
 
   /** Returns the incident that a report to the API stands for. */
   public static IncidentCandidate of(IncidentReport report, Suspects suspects) {
     return new IncidentCandidate(
-        report.origin().source(),
-        report.id(),
-        report.id(),
+        idsOf(report, report.id(), report.id(), "incident:" + report.id(), report.url()),
         report.title(),
         List.of(report.title()),
         suspects,
@@ -100,9 +92,7 @@ public record IncidentCandidate(
         report.resolvedAt(),
         report.resolvedAt(),
         report.deployment(),
-        null,
-        report.url(),
-        "incident:" + report.id());
+        null);
   }
 
   /** Returns the incident with the times of a correction. It never starts after its end. */
@@ -110,9 +100,7 @@ public record IncidentCandidate(
     Instant start = Objects.requireNonNullElse(correction.openedAt(), openedAt);
     Instant end = correction.resolvedAt() == null ? resolvedAt : correction.resolvedAt();
     return new IncidentCandidate(
-        source,
-        id,
-        key,
+        ids,
         title,
         words,
         suspects,
@@ -120,16 +108,16 @@ public record IncidentCandidate(
         end,
         correction.resolvedAt() == null ? reworkUntil : end,
         namedDeployment,
-        whyNot,
-        url,
-        entityId);
+        whyNot);
   }
 
   boolean isIssue() {
-    return entityId.startsWith("issue:");
+    return ids.entityId().startsWith("issue:");
   }
 
-  IncidentFact.Ids ids() {
+  static IncidentFact.Ids idsOf(
+      ModelObject object, String id, String key, String entityId, String url) {
+    String source = object.origin().source();
     return new IncidentFact.Ids(source, id, source + ":" + id, key, entityId, url);
   }
 }
