@@ -31,43 +31,34 @@ final class Edges {
   private static final int MAX_FORCE_PUSHES = 100;
 
   private final List<Edge> found = new ArrayList<>();
+  private final RepositoryObjects repository;
   private final PushLog log;
   private final PullRequests requests;
   private final BranchLog branches;
   private final BranchStarts starts;
   private final boolean marksForcePushes;
 
-  private Edges(
-      PushLog log,
-      PullRequests requests,
-      BranchLog branches,
-      BranchStarts starts,
-      boolean marksForcePushes) {
-    this.log = log;
-    this.requests = requests;
-    this.branches = branches;
-    this.starts = starts;
-    this.marksForcePushes = marksForcePushes;
-  }
-
-  static Relation<Edge> of(
+  Edges(
       RepositoryObjects repository,
-      CloneObjects git,
       PushLog log,
       PullRequests requests,
       BranchLog branches,
       BranchStarts starts) {
-    boolean marksForcePushes = !Set.of("gitlab", "gitea").contains(repository.source());
-    Edges edges = new Edges(log, requests, branches, starts, marksForcePushes);
+    this.repository = repository;
+    this.log = log;
+    this.requests = requests;
+    this.branches = branches;
+    this.starts = starts;
+    this.marksForcePushes = !Set.of("gitlab", "gitea").contains(repository.source());
+  }
+
+  Relation<Edge> derive(CloneObjects git) {
     String defaultBranch = repository.defaultBranch();
     return log.imported()
-        .derive(commit -> edges.collect(() -> edges.addParents(commit)))
-        .plus(requests.all().derive(request -> edges.collect(() -> edges.addRequest(request))))
-        .plus(branches.pushes().derive(push -> edges.collect(() -> edges.addPush(push))))
-        .plus(
-            repository
-                .flow()
-                .compute(() -> edges.collect(() -> edges.addClone(git, defaultBranch))));
+        .derive(commit -> collect(() -> addParents(commit)))
+        .plus(requests.all().derive(request -> collect(() -> addRequest(request))))
+        .plus(branches.pushes().derive(push -> collect(() -> addPush(push))))
+        .plus(repository.flow().compute(() -> collect(() -> addClone(git, defaultBranch))));
   }
 
   private List<Edge> collect(Runnable addEdges) {

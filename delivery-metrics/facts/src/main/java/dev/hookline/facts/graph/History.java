@@ -31,7 +31,7 @@ public record History(
     BranchLog branches = new BranchLog(log, requests.merged(), git, catalog.mergeSubjects());
     BranchStarts starts =
         new BranchStarts(objects.flow(), branches, requests, defaultBranch, catalog);
-    Relation<Edge> edges = Edges.of(objects, git, log, requests, branches, starts);
+    Relation<Edge> edges = new Edges(objects, log, requests, branches, starts).derive(git);
     CommitGraph graph = new CommitGraph(objects.flow(), edges);
     return new History(objects, defaultBranch, git, log, requests, branches, starts, graph);
   }
