@@ -25,7 +25,8 @@ public final class ContentHash {
     return HexFormat.of().formatHex(digest.digest(body));
   }
 
-  static MessageDigest sha256() {
+  /** Returns a new digest, for a caller that hashes many values. */
+  public static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

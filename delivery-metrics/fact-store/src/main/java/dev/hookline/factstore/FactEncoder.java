@@ -1,12 +1,12 @@
 package dev.hookline.factstore;
 
+import dev.hookline.contract.ContentHash;
 import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.WorkflowJobFact;
 import dev.hookline.model.ObjectType;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -46,16 +46,8 @@ final class FactEncoder {
 
   private final Buffer key = new Buffer();
   private final Buffer content = new Buffer();
-  private final MessageDigest sha256;
+  private final MessageDigest sha256 = ContentHash.sha256();
   private @Nullable Instant sortTime;
-
-  FactEncoder() {
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
-  }
 
   void encode(FactTable table, Fact fact) {
     key.reset();
