@@ -8,9 +8,13 @@ import dev.hookline.factstore.FactStore;
 import dev.hookline.factstore.SampledFactCheck;
 import dev.hookline.findings.FindingScheduler;
 import dev.hookline.importer.Importer;
+import dev.hookline.importer.gitea.CommitFetcher;
+import dev.hookline.importer.gitea.GiteaApi;
+import dev.hookline.importer.github.ParentFetcher;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.worker.ApiConnection;
 import dev.hookline.worker.PeriodicTask;
 import dev.hookline.worker.ScheduledTask;
@@ -34,7 +38,8 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
  *   <li>{@code findings} tests the facts for shifts and stalls ({@link FindingScheduler}).
  *   <li>{@code import-*} imports the history of a connection ({@link ImportTask}).
- *   <li>{@code parents-*} and {@code commits-*} fetch missing commits ({@link ParentsTask}).
+ *   <li>{@code parents-*} and {@code commits-*} fetch missing commits ({@link ParentFetcher},
+ *       {@link CommitFetcher}).
  * </ul>
  */
 public final class MetricsWorkerPlugin implements WorkerPlugin {
@@ -43,6 +48,11 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
 
   /** Without work, this task sends no query. */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
+
+  /** With about 50 requests in a round, the task uses an eighth of a token's 5,000 an hour. */
+  private static final Duration PARENTS_INTERVAL = Duration.ofMinutes(5);
+
+  private static final Duration COMMITS_INTERVAL = Duration.ofSeconds(30);
 
   /** Empty without the writer's password. */
   private Optional<FactStore> facts = Optional.empty();
@@ -56,7 +66,7 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
             () -> new FactsTask(facts.orElseThrow()::update, Sleeper.SYSTEM),
             FactsTask.POLL_INTERVAL),
         new ScheduledTask(
-            "large-facts", () -> new LargeFactsTask(facts.orElseThrow()), LARGE_FACTS_INTERVAL),
+            "large-facts", () -> largeFactsTask(facts.orElseThrow()), LARGE_FACTS_INTERVAL),
         new ScheduledTask(
             "findings",
             () -> new FindingScheduler(config.requireWriter())::updateDue,
@@ -68,9 +78,8 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
     String org = connection.key().org();
     Secret secret = connection.secret();
     if (connection.api() instanceof ApiConfig.Gitea gitea) {
-      Supplier<PeriodicTask> commits = () -> ParentsTask.ofGitea(config, org, gitea, secret);
-      return List.of(
-          new ScheduledTask(connection.taskName("commits"), commits, ParentsTask.GITEA_INTERVAL));
+      Supplier<PeriodicTask> commits = () -> commitsTask(config, org, gitea, secret);
+      return List.of(new ScheduledTask(connection.taskName("commits"), commits, COMMITS_INTERVAL));
     }
     ScheduledTask imports =
         new ScheduledTask(
@@ -78,10 +87,9 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
             () -> importTask(connection, config, job),
             ImportTask.POLL_INTERVAL);
     if (connection.api() instanceof ApiConfig.GitHub github) {
-      Supplier<PeriodicTask> parents = () -> ParentsTask.ofGitHub(config, org, github, secret);
+      Supplier<PeriodicTask> parents = () -> parentsTask(config, org, github, secret);
       return List.of(
-          imports,
-          new ScheduledTask(connection.taskName("parents"), parents, ParentsTask.GITHUB_INTERVAL));
+          imports, new ScheduledTask(connection.taskName("parents"), parents, PARENTS_INTERVAL));
     }
     return List.of(imports);
   }
@@ -96,6 +104,35 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
     return facts
         .map(store -> "hookline_worker_failed_scopes " + store.failedScopes() + "\n")
         .orElse("");
+  }
+
+  /** Updates the large scopes, and warns if the daily check of the facts has found a fault. */
+  private static PeriodicTask largeFactsTask(FactStore facts) {
+    String fault = "fault: the daily check corrected stale facts of %s in %s; please report it";
+    return new ReportingTask(
+        facts::updateLarge,
+        () ->
+            facts.staleScopes().stream()
+                .map(scope -> fault.formatted(scope.name(), scope.org()))
+                .toList());
+  }
+
+  /** Fetches the commits where a link rests on a guess. */
+  private static PeriodicTask parentsTask(
+      WorkerConfig config, String org, ApiConfig.GitHub github, Secret secret) {
+    GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
+    ParentFetcher fetcher =
+        new ParentFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+    return new ReportingTask(fetcher::run, fetcher::problems);
+  }
+
+  /** Fetches the commits that Gitea's pushes leave out. */
+  private static PeriodicTask commitsTask(
+      WorkerConfig config, String org, ApiConfig.Gitea gitea, Secret secret) {
+    GiteaApi api = new GiteaApi(gitea, Sleeper.SYSTEM, LOG::info);
+    CommitFetcher fetcher =
+        new CommitFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+    return new ReportingTask(fetcher::run, fetcher::problems);
   }
 
   private static PeriodicTask importTask(
