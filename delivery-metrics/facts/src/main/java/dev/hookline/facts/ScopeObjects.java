@@ -102,7 +102,7 @@ public final class ScopeObjects {
 
   /** Adds a repository that an event has named. A Jira project has no code and no services. */
   private void addRepository(String key) {
-    String original = directory.originalOf(key);
+    String original = directory.repositoryNames().originalOf(key);
     Repository newest = directory.repositoryNames().withKey(original);
     if (newest != null && !newest.origin().source().equals("jira")) {
       layout.put(
@@ -115,7 +115,7 @@ public final class ScopeObjects {
 
   private RepositoryObjects repository(RepositoryKey key) {
     return repositories.computeIfAbsent(
-        directory.originalOf(key.text()),
+        directory.repositoryNames().originalOf(key.text()),
         unused -> new RepositoryObjects(key.source(), key.repoId()));
   }
 

@@ -45,8 +45,6 @@ final class KnownEvents {
 
   private long stored;
 
-  KnownEvents() {}
-
   /** Reads the keys of all events. */
   static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeyReader keys) {
     Map<String, String> parameters =

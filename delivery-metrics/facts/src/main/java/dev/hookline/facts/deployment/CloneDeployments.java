@@ -38,9 +38,11 @@ final class CloneDeployments {
             .collect(Collectors.toSet());
     List<Tag> tags = withoutAliases(TagDeployments.newestTags(history).values());
     Set<String> mainFamily = new HashSet<>();
-    TagFamily.main(
+    TagFamily.allOf(
             history.repository().name(),
             tags.stream().collect(Collectors.toMap(Tag::name, Tag::pushedAt)))
+        .stream()
+        .findFirst()
         .ifPresent(family -> mainFamily.addAll(family.tags()));
     return tags.stream()
         .filter(tag -> tag.pushedAt().isBefore(until) && !deployedByProvider.contains(tag.sha()))

@@ -128,12 +128,12 @@ public final class RepositoryNames {
   }
 
   /** Returns the key under which a repository counts. A clone gets the key of its original. */
-  String originalOf(String key) {
+  public String originalOf(String key) {
     return originalByClone.getOrDefault(key, key);
   }
 
   /** Returns the repository with this full name, or {@link ServiceDirectory#UNKNOWN}. */
-  String withName(String fullName) {
+  public String withName(String fullName) {
     return keyByName.getOrDefault(lower(fullName), UNKNOWN);
   }
 

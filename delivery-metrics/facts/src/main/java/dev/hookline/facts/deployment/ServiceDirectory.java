@@ -85,12 +85,12 @@ public final class ServiceDirectory {
   private void addCatalogServices() {
     Map<String, String> keyByProject = new HashMap<>();
     for (Catalog.Service service : catalog.services()) {
-      String key = withName(service.repository());
+      String key = names.withName(service.repository());
       keyByCatalogService.put(lower(service.name()), key);
       servicesByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(service);
       Catalog.DeployedFrom manifests = service.deployedFrom();
       if (manifests != null) {
-        String manifestsKey = withName(manifests.repository());
+        String manifestsKey = names.withName(manifests.repository());
         join(key, manifestsKey);
         manifestsByService.put(lower(service.name()), manifestsKey);
         servicesByManifests.computeIfAbsent(manifestsKey, unused -> new ArrayList<>()).add(service);
@@ -103,7 +103,7 @@ public final class ServiceDirectory {
 
   private void addReportedServices(List<DeploymentReport> reports) {
     for (DeploymentReport report : reports) {
-      String namedKey = withName(report.repository());
+      String namedKey = names.withName(report.repository());
       if (!namedKey.equals(UNKNOWN)) {
         namedKeyByService.merge(lower(serviceOf(report)), namedKey, ServiceDirectory::ifEqual);
       }
@@ -173,7 +173,7 @@ public final class ServiceDirectory {
   /** Returns the repository of the catalog's service, or else the repository with this name. */
   public String repositoryOfService(String service) {
     String key = keyByCatalogService.getOrDefault(lower(service), UNKNOWN);
-    return key.equals(UNKNOWN) ? withName(service) : key;
+    return key.equals(UNKNOWN) ? names.withName(service) : key;
   }
 
   /** Returns the newest name of a repository or Jira project; empty if it is not known. */
@@ -182,14 +182,9 @@ public final class ServiceDirectory {
     return repository == null ? "" : repository.name();
   }
 
-  /** Returns the key under which a repository counts. A clone gets the key of its original. */
-  public String originalOf(String key) {
-    return names.originalOf(key);
-  }
-
   /** Returns the scope of a repository: the lowest key among all repositories tied to it. */
   public String scopeOf(String key) {
-    String root = originalOf(key);
+    String root = names.originalOf(key);
     for (String parent = root; parent != null; parent = parents.get(root)) {
       root = parent;
     }
@@ -235,11 +230,6 @@ public final class ServiceDirectory {
                 .toList());
   }
 
-  /** Returns the repository with this full name, or {@link #UNKNOWN}. */
-  public String withName(String fullName) {
-    return names.withName(fullName);
-  }
-
   /**
    * Returns the repository that names give a report, or else the only one with its commit. If the
    * commit tells none, the service's other reports do, so that a service keeps one history.
@@ -274,7 +264,7 @@ public final class ServiceDirectory {
    */
   private String repositoryByName(DeploymentReport report, String fallback) {
     String service = lower(serviceOf(report));
-    String namedKey = withName(report.repository());
+    String namedKey = names.withName(report.repository());
     if (!namedKey.equals(UNKNOWN) && !namedKey.equals(manifestsByService.get(service))) {
       return namedKey;
     }

@@ -196,7 +196,7 @@ public final class Services {
     if (deployedFrom == null) {
       return;
     }
-    String key = directory.withName(deployedFrom.repository());
+    String key = directory.repositoryNames().withName(deployedFrom.repository());
     Changes manifests = repositories.get(key);
     if (manifests == null) {
       return;

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,11 +44,6 @@ public final class TagFamily {
     this.product = product;
     this.members = members;
     this.allReleases = allReleases;
-  }
-
-  /** Returns the first of {@link #allOf}; nothing if no tag is a release. */
-  public static Optional<TagFamily> main(String repository, Map<String, Instant> tagTimes) {
-    return allOf(repository, tagTimes).stream().findFirst();
   }
 
   /**

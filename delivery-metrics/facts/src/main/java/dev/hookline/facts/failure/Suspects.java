@@ -92,7 +92,7 @@ public record Suspects(
         home.origin().source().equals("jira")
             ? directory.catalog().services().stream()
                 .filter(service -> service.project().equalsIgnoreCase(home.name()))
-            : directory.servicesIn(directory.withName(home.name())).stream();
+            : directory.servicesIn(directory.repositoryNames().withName(home.name())).stream();
     return services.map(Catalog.Service::name).toList();
   }
 

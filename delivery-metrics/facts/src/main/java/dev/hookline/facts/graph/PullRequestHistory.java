@@ -69,8 +69,4 @@ public record PullRequestHistory(
   PullRequestHistory withMerge(Instant at, String mergeCommit, boolean isGuessed) {
     return new PullRequestHistory(latest, states, at, mergeCommit, isGuessed);
   }
-
-  PullRequestHistory withSha(String mergeCommit, boolean isGuessed) {
-    return new PullRequestHistory(latest, states, mergedAt, mergeCommit, isGuessed);
-  }
 }

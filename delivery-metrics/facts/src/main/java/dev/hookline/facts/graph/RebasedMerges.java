@@ -115,7 +115,7 @@ final class RebasedMerges {
       Optional<Commit> copy = claimNearest(unclaimed.get(key), request.end(), MAX_DELAY);
       if (copy.isPresent()) {
         unclaimedPushes.remove(copy.get().pushedAt(), copy.get().sha());
-        return request.withSha(copy.get().sha(), /* isGuessed= */ false);
+        return request.withMerge(request.end(), copy.get().sha(), /* isGuessed= */ false);
       }
     }
     return request;
@@ -126,7 +126,7 @@ final class RebasedMerges {
       return request;
     }
     return claimNearest(unclaimedPushes, request.end(), MAX_GUESSED_DELAY)
-        .map(after -> request.withSha(after, /* isGuessed= */ true))
+        .map(after -> request.withMerge(request.end(), after, /* isGuessed= */ true))
         .orElse(request);
   }
 

@@ -73,7 +73,7 @@ class TagFamilyTest {
       times.put(tag, at);
     }
 
-    TagFamily main = TagFamily.main("acme/" + repository, times).orElse(null);
+    TagFamily main = TagFamily.allOf("acme/" + repository, times).stream().findFirst().orElse(null);
 
     assertThat(main == null ? null : String.join(" ", main.tags())).isEqualTo(releases);
     assertThat(main == null ? null : String.join(" ", main.patterns())).isEqualTo(patterns);

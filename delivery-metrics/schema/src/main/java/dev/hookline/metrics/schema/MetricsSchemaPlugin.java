@@ -6,9 +6,6 @@ import java.util.Set;
 /** Adds the catalogs, the facts and the findings, and the views on them. */
 public final class MetricsSchemaPlugin implements SchemaPlugin {
 
-  /** For the service loader. */
-  public MetricsSchemaPlugin() {}
-
   @Override
   public String name() {
     return "metrics";
