@@ -62,9 +62,6 @@ public final class ChaosStack implements AutoCloseable {
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
   private static final int REDIS_TIMEOUT_MILLIS = 60_000;
 
-  /** Enough for all Kafka clients, and for the connections that killed clients leave behind. */
-  private static final int MAX_CONNECTIONS = 512;
-
   private final StackPlan plan;
   private final Consumer<ClickHouseClient> prepare;
   private final Consumer<String> progress;
@@ -140,7 +137,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private FaultyProxy openProxy(String component, int port) {
-    FaultyProxy proxy = closeLater(FaultyProxy.to(port, MAX_CONNECTIONS));
+    FaultyProxy proxy = closeLater(FaultyProxy.to(port));
     proxies.put(component, proxy);
     return proxy;
   }

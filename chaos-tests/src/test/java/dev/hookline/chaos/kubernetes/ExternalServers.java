@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import javax.net.ServerSocketFactory;
 
 /**
  * Kafka, Redis, PostgreSQL, ClickHouse and MinIO on this machine. They listen on loopback, and pods
@@ -31,7 +32,6 @@ import java.util.UUID;
  */
 final class ExternalServers implements AutoCloseable {
 
-  private static final int MAX_CONNECTIONS = 512;
   private static final String S3_USER = "hookline";
 
   private final DataDirectory directory;
@@ -136,7 +136,8 @@ final class ExternalServers implements AutoCloseable {
   }
 
   private int expose(int port) throws IOException {
-    return open(FaultyProxy.to(port, MAX_CONNECTIONS, InetAddress.getByName(host))).port();
+    return open(FaultyProxy.to(port, ServerSocketFactory.getDefault(), InetAddress.getByName(host)))
+        .port();
   }
 
   private <T extends AutoCloseable> T open(T resource) {

@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * cuts a request in its body, holds a request, or drops a response. Thread-safe.
  */
 public final class FaultyProxy implements AutoCloseable {
-  static final int MAX_CONNECTIONS = 64;
+  /**
+   * Further connections are closed at once. This is enough for all Kafka clients of a stack, and
+   * for the connections that killed clients leave behind.
+   */
+  private static final int MAX_CONNECTIONS = 512;
 
-  private static final Duration MAX_HOLD = Duration.ofMinutes(5);
   static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
   private final ServerSocket listener;
   private final int serverPort;
-  private final int maxConnections;
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
   private final Queue<OneShotFault> faults = new ConcurrentLinkedQueue<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -42,10 +44,9 @@ public final class FaultyProxy implements AutoCloseable {
   private volatile boolean cutting;
   private volatile Duration delay = Duration.ZERO;
 
-  private FaultyProxy(ServerSocket listener, int serverPort, int maxConnections) {
+  private FaultyProxy(ServerSocket listener, int serverPort) {
     this.listener = listener;
     this.serverPort = serverPort;
-    this.maxConnections = maxConnections;
   }
 
   /**
@@ -54,33 +55,14 @@ public final class FaultyProxy implements AutoCloseable {
    * @param port the server's port on 127.0.0.1; the server may start later
    */
   public static FaultyProxy to(int port) {
-    return to(port, MAX_CONNECTIONS);
+    return to(port, ServerSocketFactory.getDefault(), InetAddress.getLoopbackAddress());
   }
 
-  /**
-   * Opens a proxy with a limit for connections; further connections are closed at once.
-   *
-   * @param maxConnections at least 1
-   */
-  public static FaultyProxy to(int port, int maxConnections) {
-    return to(port, maxConnections, InetAddress.getLoopbackAddress());
-  }
-
-  /** Opens a proxy on another address of this machine, such as one that containers reach. */
-  public static FaultyProxy to(int port, int maxConnections, InetAddress address) {
-    return open(port, maxConnections, ServerSocketFactory.getDefault(), address);
-  }
-
-  /** Opens a proxy that listens on a socket of this factory, such as one for TLS. */
-  public static FaultyProxy to(int port, ServerSocketFactory sockets) {
-    return open(port, MAX_CONNECTIONS, sockets, InetAddress.getLoopbackAddress());
-  }
-
-  private static FaultyProxy open(
-      int port, int maxConnections, ServerSocketFactory sockets, InetAddress address) {
+  /** Opens a proxy with other sockets, such as for TLS, or on an address that containers reach. */
+  public static FaultyProxy to(int port, ServerSocketFactory sockets, InetAddress address) {
     try {
       ServerSocket listener = sockets.createServerSocket(0, 50, address);
-      FaultyProxy proxy = new FaultyProxy(listener, port, maxConnections);
+      FaultyProxy proxy = new FaultyProxy(listener, port);
       Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listener.getLocalPort());
       accepting.setDaemon(true);
       accepting.start();
@@ -160,7 +142,7 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head
    */
   public RequestHold hold(String marker) {
-    return add(new RequestHold(marker, MAX_HOLD, Long.MAX_VALUE));
+    return add(new RequestHold(marker, Long.MAX_VALUE));
   }
 
   /**
@@ -171,7 +153,7 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head
    */
   public RequestHold holdOne(String marker) {
-    return add(new RequestHold(marker, MAX_HOLD, 1));
+    return add(new RequestHold(marker, 1));
   }
 
   /**
@@ -220,7 +202,7 @@ public final class FaultyProxy implements AutoCloseable {
       try {
         Socket client = listener.accept();
         accepted.incrementAndGet();
-        if (cutting || connections.size() >= maxConnections) {
+        if (cutting || connections.size() >= MAX_CONNECTIONS) {
           cut.addAndGet(cutting ? 1 : 0);
           closeQuietly(client);
         } else {

@@ -13,8 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * not received their whole head. Thread-safe.
  */
 public final class RequestHold implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
   private final String marker;
-  private final Duration timeout;
   private final boolean single;
   private final AtomicLong remainingRequests;
   private final AtomicLong held = new AtomicLong();
@@ -23,10 +24,9 @@ public final class RequestHold implements AutoCloseable {
   /** For each waiting request, the {@link System#nanoTime} at which its wait began. */
   private final Map<Long, Long> waitingSince = new ConcurrentHashMap<>();
 
-  /** Holds the first {@code max} matching requests, each for up to {@code timeout}. */
-  RequestHold(String marker, Duration timeout, long max) {
+  /** Holds the first {@code max} matching requests, each for up to 5 minutes. */
+  RequestHold(String marker, long max) {
     this.marker = Objects.requireNonNull(marker, "marker");
-    this.timeout = timeout;
     this.single = max == 1;
     this.remainingRequests = new AtomicLong(max);
   }
@@ -74,7 +74,7 @@ public final class RequestHold implements AutoCloseable {
     long number = held.incrementAndGet();
     waitingSince.put(number, System.nanoTime());
     try {
-      if (!released.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!released.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         release(); // the other requests have waited about as long
       }
     } finally {

@@ -4,6 +4,7 @@ import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -65,7 +66,7 @@ record ServerCertificate(Path keyStore, Path certificate) {
     keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), null, null);
-    return FaultyProxy.to(port, context.getServerSocketFactory());
+    return FaultyProxy.to(port, context.getServerSocketFactory(), InetAddress.getLoopbackAddress());
   }
 
   @SafeVarargs
