@@ -103,7 +103,7 @@ public enum Password {
     return this == READ_TOKEN || this == METRICS_TOKEN;
   }
 
-  /** Returns its file, which exists once this release has started the stack. */
+  /** Returns its file, which exists once the stack has been started. */
   public Path file(DataDirectory stack) {
     return stack.data("passwords").resolve(label());
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs {@code libchdb.so} as a server. The arguments are the library, a directory that contains
- * {@code conf/config.xml}, and optionally the folder or S3 URL for backups.
+ * {@code conf/config.xml}, and the folder or S3 URL for backups.
  *
  * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
  * first file runs {@code conf/workloads.sql}, if that exists, and starts the HTTP listener. The
@@ -84,7 +84,7 @@ public final class EmbeddedClickHouseMain {
     NativeLibrary chdb = NativeLibrary.getInstance(arguments[0]);
     // The engine's signal handlers would replace the JVM's.
     chdb.getFunction("chdb_set_signal_handlers_enabled").invokeVoid(new Object[] {0});
-    BackupAccess backups = new BackupAccess(arguments.length > 2 ? arguments[2] : data.toString());
+    BackupAccess backups = new BackupAccess(arguments[2]);
     if (!enterSandbox(conf, data, backups)) {
       System.err.println("This kernel has no Landlock: ClickHouse runs without a sandbox.");
     }

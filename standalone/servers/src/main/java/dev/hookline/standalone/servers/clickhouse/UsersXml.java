@@ -22,8 +22,6 @@ final class UsersXml {
   private static final Pattern CREATE_USER =
       Pattern.compile(
           "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY '?(\\w+)'? SETTINGS (.+)");
-  private static final Pattern ALTER_USER =
-      Pattern.compile("ALTER USER (\\w+) MODIFY SETTINGS (.+)");
   private static final Pattern GRANT =
       Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
@@ -51,8 +49,7 @@ final class UsersXml {
   }
 
   /**
-   * Converts CREATE USER, ALTER USER, GRANT and REVOKE statements. Each user gets a profile of the
-   * same name.
+   * Converts CREATE USER, GRANT and REVOKE statements. Each user gets a profile of the same name.
    *
    * @throws IllegalArgumentException for any other statement or clause
    */
@@ -78,14 +75,9 @@ final class UsersXml {
     for (String statement : sql.replaceAll("--.*", "").strip().split("\\s*;\\s*", 0)) {
       String line = statement.replaceAll("\\s+", " ");
       Matcher user = CREATE_USER.matcher(line);
-      Matcher alter = ALTER_USER.matcher(line);
       Matcher grant = GRANT.matcher(line);
       if (user.matches()) {
         users.put(user.group(1), new User(user.group(2), user.group(3), new ArrayList<>()));
-      } else if (alter.matches() && users.containsKey(alter.group(1))) {
-        User old = users.get(alter.group(1));
-        String settings = old.settings() + ", " + alter.group(2);
-        users.put(alter.group(1), new User(old.passwordHash(), settings, old.grants()));
       } else if (grant.matches() && users.containsKey(grant.group(2))) {
         users.get(grant.group(2)).grants().add(element("query", grant.group(1)));
       } else {
