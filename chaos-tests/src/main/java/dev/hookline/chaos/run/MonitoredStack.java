@@ -1,11 +1,7 @@
 package dev.hookline.chaos.run;
 
-import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
-import dev.hookline.chaos.tables.Ledger;
-import dev.hookline.chaos.tables.MergeBlocker;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.standalone.servers.ManagedService;
 import java.util.function.Consumer;
@@ -16,17 +12,11 @@ record MonitoredStack(ChaosStack processes, HistoryLog history, CheckpointMonito
 
   /** Starts a stack with the extra tables that the checkers read. Its directory must be empty. */
   static MonitoredStack start(StackPlan plan, Consumer<String> progress) {
-    ChaosStack stack = ChaosStack.start(plan, MonitoredStack::prepareTables, progress);
+    ChaosStack stack = ChaosStack.start(plan, progress);
     return new MonitoredStack(
         stack,
         new HistoryLog(plan.directory().resolve("history.jsonl")),
         new CheckpointMonitor(stack.flink()));
-  }
-
-  private static void prepareTables(ClickHouseClient sql) {
-    Ledger.create(sql);
-    MergeBlocker.apply(sql);
-    new BreakableView(sql).create();
   }
 
   @Override

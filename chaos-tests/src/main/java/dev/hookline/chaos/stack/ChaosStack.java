@@ -1,5 +1,7 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -58,12 +60,10 @@ public final class ChaosStack implements AutoCloseable {
   /** Inserts need 256 MiB of free space, and 20 schedules fill about as much. */
   private static final int SMALL_DISK_MIB = 1024;
 
-  private static final int BROKER_HEAP_MIB = 192;
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
   private static final int REDIS_TIMEOUT_MILLIS = 60_000;
 
   private final StackPlan plan;
-  private final Consumer<ClickHouseClient> prepare;
   private final Consumer<String> progress;
   private final DataDirectory directory;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
@@ -78,22 +78,15 @@ public final class ChaosStack implements AutoCloseable {
   private FlinkClient flink;
   private ServerProcess worker;
 
-  private ChaosStack(
-      StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
+  private ChaosStack(StackPlan plan, Consumer<String> progress) {
     this.plan = plan;
-    this.prepare = prepare;
     this.progress = progress;
     this.directory = new DataDirectory(plan.directory());
   }
 
-  /**
-   * Starts all processes and waits until the job runs. After a failure nothing is left running.
-   *
-   * @param prepare changes the migrated database before the job starts
-   */
-  public static ChaosStack start(
-      StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
-    ChaosStack stack = new ChaosStack(plan, prepare, progress);
+  /** Starts all processes and waits until the job runs. After a failure nothing is left running. */
+  public static ChaosStack start(StackPlan plan, Consumer<String> progress) {
+    ChaosStack stack = new ChaosStack(plan, progress);
     try {
       stack.startServers();
       stack.createSchema();
@@ -127,10 +120,7 @@ public final class ChaosStack implements AutoCloseable {
     servers = closeLater(builder.servers(types).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
-      brokers =
-          closeLater(
-              KafkaCluster.start(
-                  plan.dist().resolve("lib/kafka"), directory, plan.brokers(), BROKER_HEAP_MIB));
+      brokers = closeLater(KafkaCluster.start(plan.dist().resolve("lib/kafka"), directory));
     }
     openProxy("redis", URI.create(servers.redis().url()).getPort());
     openProxy("clickhouse", servers.clickHouse().port());
@@ -150,7 +140,9 @@ public final class ChaosStack implements AutoCloseable {
         new TypedTableFile(ChaosWorkload.BATCH_SOURCE, Optional.empty(), Map.of("cents", cents));
     new TypedTableMigrator(sql(MigrationSettings.MIGRATION, Password.MIGRATION), "", line -> {})
         .apply("payments", payments);
-    prepare.accept(sql());
+    Ledger.create(sql());
+    MergeBlocker.apply(sql());
+    new BreakableView(sql()).create();
   }
 
   /** Applies the migrations, and creates the topics. */

@@ -11,10 +11,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Several Kafka brokers, {@code kafka-1} and up, which are also controllers. The cluster works
- * while a majority runs.
+ * Three Kafka brokers, {@code kafka-1} and up, which are also controllers. The cluster works while
+ * a majority runs.
  */
 public final class KafkaCluster extends ProcessGroup {
+  private static final int SIZE = 3;
+  private static final int HEAP_MIB = 192;
+
   private final List<KafkaBroker> brokers;
 
   private KafkaCluster(List<KafkaBroker> brokers) {
@@ -25,22 +28,20 @@ public final class KafkaCluster extends ProcessGroup {
    * Starts the brokers and waits until all are ready.
    *
    * @param lib the directory with Kafka's jars, {@code <dist>/lib/kafka}
-   * @param size the number of brokers, odd
-   * @param heapMib the heap of each broker in MiB
    * @throws StandaloneException if a broker does not become ready
    */
-  public static KafkaCluster start(Path lib, DataDirectory directory, int size, int heapMib) {
+  public static KafkaCluster start(Path lib, DataDirectory directory) {
     TreeMap<Integer, Integer> controllers = new TreeMap<>();
-    for (int node = 1; node <= size; node++) {
+    for (int node = 1; node <= SIZE; node++) {
       controllers.put(node, directory.choosePort("kafka-controller-" + node, 0));
     }
     KafkaCluster cluster =
         new KafkaCluster(
-            IntStream.rangeClosed(1, size)
+            IntStream.rangeClosed(1, SIZE)
                 .mapToObj(
                     node ->
                         KafkaBroker.builder(lib, directory)
-                            .heapMib(heapMib)
+                            .heapMib(HEAP_MIB)
                             .identity(new BrokerIdentity("kafka-" + node, node, controllers))
                             .prepare())
                 .toList());
