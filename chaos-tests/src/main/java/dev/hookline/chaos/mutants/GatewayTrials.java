@@ -6,7 +6,6 @@ import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.RecordCodec;
-import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -149,9 +148,7 @@ final class GatewayTrials {
   }
 
   private static EncodedEvent event(ConsumerRecord<byte[], byte[]> record) {
-    Map<String, byte[]> headers = new HashMap<>();
-    record.headers().forEach(header -> headers.put(header.key(), header.value()));
-    return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()))
+    return RecordCodec.decode(WebhookLog.toWireRecord(record))
         .match(
             decoded -> PingGenerator.event(decoded.record(), record.offset()),
             rejected -> {

@@ -4,18 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventEncoder;
-import dev.hookline.provider.Lateness;
-import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.EventFactory;
 import dev.hookline.simulator.traffic.SenderHistory;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,8 +25,6 @@ import java.util.UUID;
 final class PingGenerator {
 
   private static final String ORG = "acme";
-  private static final WebhookNormalizer NORMALIZER =
-      new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
 
   private final Random random;
   private final Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
@@ -54,13 +50,8 @@ final class PingGenerator {
 
   /** Normalizes and encodes a record as the job does. */
   static EncodedEvent event(WebhookRecord record, long offset) {
-    return NORMALIZER
-        .normalize(record, 0, offset)
-        .match(
-            normalized -> new EventEncoder(/* hourlyActivity= */ true).encode(normalized.event()),
-            unreadable -> {
-              throw new IllegalStateException("unreadable ping: " + unreadable);
-            });
+    NormalizedEvent event = EventFactory.normalize(record, offset).orElseThrow();
+    return new EventEncoder(/* hourlyActivity= */ true).encode(event);
   }
 
   /** Generates events, and records each as sent once and accepted. */
@@ -80,15 +71,7 @@ final class PingGenerator {
               202,
               ""));
       WebhookRecord record =
-          new WebhookRecord(
-              delivery.identity(),
-              delivery.hookId(),
-              delivery.deliveryId(),
-              delivery.eventType(),
-              ContentType.JSON,
-              start,
-              ContentHash.of(delivery.body()),
-              delivery.body());
+          EventFactory.record(delivery.identity(), delivery.eventType(), delivery.body(), start);
       events.add(event(record, i));
     }
     return events;

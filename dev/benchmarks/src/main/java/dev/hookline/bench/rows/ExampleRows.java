@@ -3,8 +3,10 @@ package dev.hookline.bench.rows;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.simulator.traffic.EventFactory;
 import dev.hookline.simulator.traffic.GitHubExample;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +44,8 @@ public final class ExampleRows {
     List<NormalizedEvent> events = new ArrayList<>();
     for (GitHubExample example : GitHubExample.all()) {
       byte[] body = example.json().getBytes(UTF_8);
-      events.add(EventFactory.normalize(identity, example.eventType(), body, FIRST, 0));
+      WebhookRecord record = EventFactory.record(identity, example.eventType(), body, FIRST);
+      events.add(EventFactory.normalize(record, 0).orElseThrow());
     }
     return new ExampleRows(events);
   }

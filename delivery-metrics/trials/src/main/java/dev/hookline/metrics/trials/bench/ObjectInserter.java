@@ -1,8 +1,8 @@
 package dev.hookline.metrics.trials.bench;
 
-import dev.hookline.bench.rows.EventFactory;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
@@ -10,6 +10,7 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.objects.InsertBuffer;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.simulator.traffic.EventFactory;
 import java.util.Map;
 
 /** Inserts the objects of webhooks, without the job. Closing it inserts the last ones. */
@@ -31,9 +32,10 @@ final class ObjectInserter implements AutoCloseable {
   /** Adds the objects of a webhook, and returns its event. */
   NormalizedEvent add(Webhook webhook) {
     EventIdentity identity = new EventIdentity(org, webhook.source(), webhook.deliveryId());
-    NormalizedEvent event =
-        EventFactory.normalize(
-            identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);
+    WebhookRecord record =
+        EventFactory.record(
+            identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1));
+    NormalizedEvent event = EventFactory.normalize(record, offset++).orElseThrow();
     for (ModelObject object : event.objects()) {
       ObjectTable table = tables.get(ObjectTypes.of(object));
       String target = tablePrefix + table.name() + " (" + table.columns() + ")";

@@ -5,16 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.WebhookRecord;
-import dev.hookline.provider.Lateness;
-import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.Provider;
-import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.simulator.traffic.EventFactory;
 import dev.hookline.simulator.traffic.GitHubExample;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,8 +33,6 @@ record DeliverySource(Provider provider, String org, boolean keepTimes) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration EVENT_AGE = Duration.ofMinutes(1);
-  private static final Normalizer NORMALIZER =
-      new WebhookNormalizer(new Lateness(Duration.ofDays(1)));
   private static final String HOOK_ID = "1";
 
   /** Reads one body. If the event type is null, the body must name it. */
@@ -91,22 +85,8 @@ record DeliverySource(Provider provider, String org, boolean keepTimes) {
   private byte[] withRecentTimes(byte[] body, String eventType) {
     Instant wanted = Instant.now().minus(EVENT_AGE).truncatedTo(ChronoUnit.SECONDS);
     EventIdentity identity = new EventIdentity(org, provider.name(), "any");
-    WebhookRecord record =
-        new WebhookRecord(
-            identity,
-            HOOK_ID,
-            "any",
-            eventType,
-            ContentType.JSON,
-            wanted,
-            ContentHash.of(body),
-            body);
-    return NORMALIZER
-        .normalize(record, 0, 0)
-        .match(
-            normalized ->
-                PayloadTimes.shift(
-                    body, Duration.between(normalized.event().time().eventTime(), wanted)),
-            unreadable -> body);
+    return EventFactory.normalize(EventFactory.record(identity, eventType, body, wanted), 0)
+        .map(event -> PayloadTimes.shift(body, Duration.between(event.time().eventTime(), wanted)))
+        .orElse(body);
   }
 }
