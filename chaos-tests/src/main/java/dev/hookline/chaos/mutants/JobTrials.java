@@ -7,9 +7,7 @@ import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.OneShotFault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.apache.flink.api.connector.sink2.Sink;
 
@@ -21,13 +19,6 @@ final class JobTrials {
   /** The size does not divide {@link #EVENTS}, so the buffer is not empty at a checkpoint. */
   private static final int BUFFER_SIZE = 50;
 
-  private static final Map<Mutant, Scenario> SCENARIOS =
-      Map.of(
-          Mutant.DEDUP_IN_MEMORY, JobTrials::dedupInMemory,
-          Mutant.PLAIN_LIST_WITHOUT_FLUSH, JobTrials::plainList,
-          Mutant.BLOCK_REBUILT_INSTEAD_OF_RESENT, JobTrials::blockRebuilt,
-          Mutant.VIEW_WITHOUT_BLOCK_IN_KEY, JobTrials::naiveView);
-
   private interface Scenario {
     void run(TrialDatabase database, PingGenerator pings, boolean mutated) throws Exception;
   }
@@ -35,23 +26,27 @@ final class JobTrials {
   private JobTrials() {}
 
   static List<Trial> run(EmbeddedClickHouse clickHouse, Random random) throws Exception {
-    List<Trial> trials = new ArrayList<>();
-    for (Mutant mutant : Mutant.values()) {
-      if (SCENARIOS.containsKey(mutant)) {
-        long seed = random.nextLong();
-        trials.add(
-            new Trial(
-                mutant, run(clickHouse, mutant, seed, true), run(clickHouse, mutant, seed, false)));
-      }
-    }
-    return trials;
+    return List.of(
+        trial(Mutant.DEDUP_IN_MEMORY, JobTrials::dedupInMemory, clickHouse, random),
+        trial(Mutant.PLAIN_LIST_WITHOUT_FLUSH, JobTrials::plainList, clickHouse, random),
+        trial(Mutant.BLOCK_REBUILT_INSTEAD_OF_RESENT, JobTrials::blockRebuilt, clickHouse, random),
+        trial(Mutant.VIEW_WITHOUT_BLOCK_IN_KEY, JobTrials::naiveView, clickHouse, random));
+  }
+
+  private static Trial trial(
+      Mutant mutant, Scenario scenario, EmbeddedClickHouse clickHouse, Random random)
+      throws Exception {
+    long seed = random.nextLong();
+    return new Trial(
+        mutant, run(clickHouse, scenario, seed, true), run(clickHouse, scenario, seed, false));
   }
 
   private static List<Violation> run(
-      EmbeddedClickHouse clickHouse, Mutant mutant, long seed, boolean mutated) throws Exception {
+      EmbeddedClickHouse clickHouse, Scenario scenario, long seed, boolean mutated)
+      throws Exception {
     PingGenerator pings = new PingGenerator(new Random(seed));
     try (TrialDatabase database = new TrialDatabase(clickHouse)) {
-      SCENARIOS.get(mutant).run(database, pings, mutated);
+      scenario.run(database, pings, mutated);
       return database.check(pings.history());
     }
   }
