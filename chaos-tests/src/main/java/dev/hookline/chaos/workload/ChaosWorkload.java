@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.InvalidRequest;
@@ -16,8 +17,6 @@ import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import dev.hookline.simulator.traffic.Sender;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +24,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BinaryOperator;
@@ -255,15 +253,16 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         delivery(org, withoutId ? "" : id, contentType, event, body)
             .request(secrets.apply(org, event.source()));
     boolean byContent = List.of("jira", "api", "alertmanager").contains(event.source());
-    String eventId = byContent ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
+    String typeAndBody = event.eventType() + "\0" + new String(body, UTF_8);
+    String eventId = byContent ? ContentHash.of(typeAndBody.getBytes(UTF_8)) : id;
     DeliverySpec spec =
         new DeliverySpec(
             org + ":" + event.source() + ":" + eventId,
             org,
             event.source(),
             event.eventType(),
-            sha256(body),
-            sha256(json),
+            ContentHash.of(body),
+            ContentHash.of(json),
             body.length,
             event.timeMillis(),
             event.expectation(),
@@ -323,18 +322,6 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
       return mapper.writeValueAsBytes(body);
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String sha256(byte[]... parts) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (byte[] part : parts) {
-        digest.update(part);
-      }
-      return HexFormat.of().formatHex(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
     }
   }
 }
