@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Formatter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class ChaosReport {
   private DeliveryCounts deliveries = new DeliveryCounts(0, 0, 0, 0);
   private long rows;
   @JsonIgnore private final Map<Counter, Long> violations = new LinkedHashMap<>();
-  private final Map<String, DurationStats> recoverySeconds = new TreeMap<>();
+  private final Map<String, List<Double>> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
   private final MutantCounts mutants = new MutantCounts();
   private final Map<String, String> skipped = new TreeMap<>();
@@ -107,7 +108,7 @@ public final class ChaosReport {
     rows += result.newRows;
     violations.replaceAll((counter, count) -> count + result.countViolations(counter.checker()));
     result.recoverySeconds.forEach(
-        (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new DurationStats()).add(time));
+        (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new ArrayList<>()).add(time));
     result.restarted.forEach(process -> restarted.merge(process, 1, Integer::sum));
     for (Violation violation : result.violations.stream().limit(MAX_FINDINGS).toList()) {
       String text = violation.subject() + ": " + violation.text();
@@ -156,8 +157,19 @@ public final class ChaosReport {
   /** Formats the report as JSON. */
   public String json() {
     ObjectNode json = JSON.valueToTree(this);
+    ObjectNode recovery = json.putObject("recovery_seconds");
+    recoverySeconds.forEach((kind, seconds) -> recovery.set(kind, summary(seconds)));
     violations.forEach((counter, count) -> json.put(counter.field(), count));
     return json.toPrettyString();
+  }
+
+  /** For an even count, the median is the upper of the two middle values. */
+  private static ObjectNode summary(List<Double> seconds) {
+    List<Double> sorted = seconds.stream().sorted().toList();
+    return JSON.createObjectNode()
+        .put("n", sorted.size())
+        .put("median", sorted.get(sorted.size() / 2))
+        .put("max", Collections.max(sorted));
   }
 
   /** Writes the JSON to a file. */
