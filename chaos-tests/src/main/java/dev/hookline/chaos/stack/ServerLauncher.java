@@ -2,13 +2,11 @@ package dev.hookline.chaos.stack;
 
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.PrivateFile;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.standalone.supervisor.ServerProcess.Launch;
 import dev.hookline.standalone.supervisor.ServerProcess.Program;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -57,11 +55,7 @@ final class ServerLauncher {
         yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }
-    Path settings = write(name, yaml.toString());
-    Path lib = dist.resolve("lib/gateway");
-    return ServerProcess.start(
-        Program.GATEWAY,
-        new Launch(name, lib, settings, Map.of(), url(port), url(adminPort), directory.log(name)));
+    return start(Program.GATEWAY, name, yaml.toString(), port, adminPort);
   }
 
   ServerProcess startWorker(EmbeddedClickHouse clickHouse, String clickHouseUrl, String flinkUrl) {
@@ -75,19 +69,16 @@ final class ServerLauncher {
             clickHouse.analystPassword(),
             clickHouse.writerPassword(),
             flinkUrl);
-    Path lib = dist.resolve("lib/worker");
-    return ServerProcess.start(
-        Program.WORKER,
-        new Launch(
-            name, lib, write(name, yaml), Map.of(), url(port), url(port), directory.log(name)));
+    return start(Program.WORKER, name, yaml, port, port);
   }
 
-  private Path write(String name, String yaml) {
-    try {
-      return Files.writeString(directory.root().resolve(name + ".yaml"), yaml);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write the settings of " + name, e);
-    }
+  private ServerProcess start(Program program, String name, String yaml, int port, int adminPort) {
+    Path settings = directory.root().resolve(name + ".yaml");
+    PrivateFile.write(settings, yaml);
+    Path lib = dist.resolve("lib").resolve(program.label());
+    return ServerProcess.start(
+        program,
+        new Launch(name, lib, settings, Map.of(), url(port), url(adminPort), directory.log(name)));
   }
 
   private static String url(int port) {

@@ -37,7 +37,8 @@ public final class ServerProcess extends ProcessService {
       this.healthPath = healthPath;
     }
 
-    String label() {
+    /** Returns its name in lower case, which is also the name of its directory of jars. */
+    public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
