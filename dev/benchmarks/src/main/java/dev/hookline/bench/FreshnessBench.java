@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.typed.TypedTableFile;
 import dev.hookline.schema.typed.TypedTableMigrator;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -86,9 +85,7 @@ public final class FreshnessBench extends Benchmark {
 
   private void measureTyped(DataDirectory directory) throws InterruptedException {
     try (Supervisor stack = startStack(directory, /* sync= */ true)) {
-      MigrationSettings admin = stack.installation().migration();
-      var client =
-          new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), admin.database());
+      ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
       var column = new TypedTableFile.Column("repository.id", "Int64", /* keep= */ false);
       new TypedTableMigrator(client, "", this::progress)
           .apply("stars", new TypedTableFile("github", Optional.empty(), Map.of("id", column)));

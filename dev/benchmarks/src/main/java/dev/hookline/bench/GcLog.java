@@ -1,12 +1,14 @@
 package dev.hookline.bench;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.process.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The log of another JVM's garbage collections. */
@@ -15,15 +17,11 @@ public record GcLog(Path file) {
   private static final Pattern HEAP_AFTER = Pattern.compile("M->(\\d+)M");
 
   /** Makes a running JVM log its garbage collections into a file. */
-  public static GcLog start(long pid, Path file) throws IOException, InterruptedException {
+  public static GcLog start(long pid, Path file) {
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
-    Process process =
-        new ProcessBuilder(jcmd, Long.toString(pid), "VM.log", "what=gc", "output=" + file)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    if (!process.waitFor(1, TimeUnit.MINUTES) || !Files.exists(file)) {
-      process.destroyForcibly();
+    List<String> command = List.of(jcmd, Long.toString(pid), "VM.log", "what=gc", "output=" + file);
+    CommandOutput.check(file.getParent(), Duration.ofMinutes(1), command);
+    if (!Files.exists(file)) {
       throw HooklineException.error(jcmd + " did not start " + file);
     }
     return new GcLog(file);

@@ -1,5 +1,7 @@
 package dev.hookline.bench.job;
 
+import dev.hookline.audit.Audit;
+import dev.hookline.audit.AuditReport;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
@@ -102,10 +104,25 @@ public final class PipelineBench extends Benchmark {
         report.atLeast("(b) where (a) allows 15,000, events/s", jobRate, 15_000);
       }
       failover(flink);
-      progress("audit");
-      AuditTimer.measure(installation, report);
+      audit();
       rebuild(jobRate);
     }
+  }
+
+  /** Measures an audit. It also proves that the measured job lost and repeated no event. */
+  private void audit() throws InterruptedException {
+    progress("audit");
+    long start = System.nanoTime();
+    AuditReport audit =
+        new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), step -> {})
+            .runOnEvents();
+    double seconds = secondsSince(start);
+    if (!audit.passed()) {
+      throw HooklineException.error("the audit failed: " + audit.toJson());
+    }
+    long records = audit.offsets().size();
+    report.add("audit: exact, records", (double) records);
+    report.atLeast("audit, records/s", records / seconds, 12_000);
   }
 
   private void rebuild(double jobEventsPerSecond) throws InterruptedException {
