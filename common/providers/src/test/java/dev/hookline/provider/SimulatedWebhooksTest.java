@@ -106,7 +106,8 @@ class SimulatedWebhooksTest {
     Instant end = Bodies.RECEIVED;
     Set<String> credited = new HashSet<>();
     new OrganisationHistory(1, end)
-        .play(
+        .webhooks()
+        .forEach(
             webhook -> {
               NormalizedEvent event = normalize(webhook);
               boolean timed = !WITHOUT_TIME.contains(webhook.eventType());

@@ -73,7 +73,8 @@ class ImportedNumbersIT {
         .size(Math.max(12, REPOSITORIES * 5 / 2), REPOSITORIES)
         .events(WEBHOOKS, 1)
         .withNoise()
-        .play(
+        .webhooks()
+        .forEach(
             webhook -> {
               api.apply(webhook);
               if (home != null && webhook.eventType().equals("membership")) {

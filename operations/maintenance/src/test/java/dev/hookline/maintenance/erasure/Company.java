@@ -93,7 +93,8 @@ public final class Company {
     List<NormalizedEvent> events = new ArrayList<>();
     new OrganisationHistory(1, END)
         .size(4, 2)
-        .play(
+        .webhooks()
+        .forEach(
             hook ->
                 events.add(
                     EventLoader.normalize(

@@ -113,7 +113,8 @@ public final class GitHubManifests implements AutoCloseable {
         .span(Duration.ofDays(28))
         .size(12, 3)
         .events(1_500, 1)
-        .play(api::apply);
+        .webhooks()
+        .forEach(api::apply);
     System.out.println(
         "GitHub is at " + new GitHubManifests(api, Integer.parseInt(arguments[0])).url());
   }

@@ -21,7 +21,8 @@ public final class LoopbackPort {
   private static final int DEFAULT_EPHEMERAL_LOW = 32_768;
   private static final int ATTEMPTS = 200;
 
-  private static final PortClaims CLAIMS = new PortClaims(PortClaims.sharedFile());
+  private static final PortClaims CLAIMS =
+      new PortClaims(CacheDirectory.path().resolve("ports.lock"));
 
   private LoopbackPort() {}
 

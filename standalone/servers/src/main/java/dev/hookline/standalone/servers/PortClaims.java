@@ -27,11 +27,6 @@ final class PortClaims {
     this.file = file;
   }
 
-  /** The file that all JVMs of this user share. */
-  static Path sharedFile() {
-    return CacheDirectory.path().resolve("ports.lock");
-  }
-
   /**
    * Reserves a port until this JVM ends. If the file cannot be locked, two JVMs may get the same
    * port, and the second server reports that it is in use.

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,11 +83,6 @@ public final class OrganisationHistory {
   public OrganisationHistory withNoise() {
     hasNoise = true;
     return this;
-  }
-
-  /** Passes each webhook to the consumer, in time order. */
-  public void play(Consumer<Webhook> consumer) {
-    webhooks().forEach(consumer);
   }
 
   /** Returns the webhooks in time order. They are generated as the stream is read. */

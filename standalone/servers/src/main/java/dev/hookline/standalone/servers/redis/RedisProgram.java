@@ -2,7 +2,6 @@ package dev.hookline.standalone.servers.redis;
 
 import dev.hookline.standalone.servers.MissingPrerequisiteException;
 import dev.hookline.standalone.servers.debian.DebianPackage;
-import dev.hookline.standalone.servers.process.Executables;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +23,6 @@ record RedisProgram(Path executable, Map<String, String> environment) {
    *
    * @throws MissingPrerequisiteException if it cannot be downloaded
    */
-  static RedisProgram find(Path cache, Consumer<String> progress) {
-    return find(cache, progress, Executables::find);
-  }
-
-  /** Takes a custom PATH lookup, for tests. */
   static RedisProgram find(
       Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
     Optional<Path> installed = onPath.apply(PROGRAM).or(() -> onPath.apply("valkey-server"));

@@ -8,6 +8,7 @@ import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.servers.process.ProcessService;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,7 +50,7 @@ public final class RedisServer extends ProcessService {
   /** Finds or downloads redis-server, and returns the error if that fails. */
   public static Optional<String> unavailableReason(Consumer<String> progress) {
     try {
-      RedisProgram.find(CacheDirectory.path(), progress);
+      RedisProgram.find(CacheDirectory.path(), progress, Executables::find);
       return Optional.empty();
     } catch (StandaloneException e) {
       return Optional.of(e.getMessage());
@@ -73,7 +74,7 @@ public final class RedisServer extends ProcessService {
   public static RedisServer start(
       DataDirectory directory, int port, String password, Consumer<String> progress) {
     int chosen = directory.choosePort("redis", port);
-    RedisProgram program = RedisProgram.find(CacheDirectory.path(), progress);
+    RedisProgram program = RedisProgram.find(CacheDirectory.path(), progress, Executables::find);
     RedisServer server = new RedisServer(directory, chosen, program, password);
     server.begin();
     return server;
