@@ -11,7 +11,6 @@ import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.reconciler.HookCompleteness;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

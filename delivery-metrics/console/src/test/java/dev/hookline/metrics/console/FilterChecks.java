@@ -1,6 +1,5 @@
 package dev.hookline.metrics.console;
 
-
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 

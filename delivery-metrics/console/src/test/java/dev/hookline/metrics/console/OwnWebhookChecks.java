@@ -1,6 +1,5 @@
 package dev.hookline.metrics.console;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
