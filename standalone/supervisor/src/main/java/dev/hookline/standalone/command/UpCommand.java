@@ -237,6 +237,9 @@ public final class UpCommand implements Callable<Integer> {
   private String describeConsole(URI page) {
     DataDirectory stack = new DataDirectory(context.home());
     Path file = Password.CONSOLE.file(stack);
+    if (!Files.exists(file)) {
+      return page.toString();
+    }
     if (json || CliContext.COLUMNS < 0) {
       return page + " (any user name; the password is in " + file + ")";
     }
