@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code erase}, and {@code catalog apply} after it. ErasureServiceIT tests the sweep. */
+/** The {@code erase} command. ErasureServiceIT tests the sweep. */
 class EraseCommandIT {
 
   @RegisterExtension
@@ -30,7 +30,7 @@ class EraseCommandIT {
   @TempDir private Path home;
 
   @Test
-  void erasesOnlyWithConsentAndTheOldCatalogFileBringsNoNameBack() throws Exception {
+  void erasesOnlyWithConsent() throws Exception {
     ClickHouseClient writer = install();
     byte[] push =
         """
@@ -42,11 +42,6 @@ class EraseCommandIT {
             EventLoader.normalize(
                 new EventIdentity("acme", "github", "1"), "push", push, Instant.now()))
         .flush(sql -> writer.text(sql, "TSV"));
-    Path catalog = home.resolve("catalog.yaml");
-    Files.writeString(
-        catalog,
-        "{organisation: acme, people: {Ada Lovelace: ['github:ada']}, teams: {shop: [Ada Lovelace]}}");
-    assertThat(run("catalog", "apply", catalog.toString()).out()).contains("applied");
     Path tables = Files.createDirectory(home.resolve("tables"));
     Files.writeString(
         tables.resolve("pushers.sql"),
@@ -61,7 +56,7 @@ class EraseCommandIT {
     CommandRun preview = run("erase", "ada");
     assertThat(preview.exitCode()).as(preview.err()).isOne();
     assertThat(preview.out())
-        .contains("ada lovelace (catalog)", "al@example.com (payloads)", "normalized_events 2")
+        .contains("al@example.com (payloads)", "normalized_events 2")
         .contains(
             "may be a namesake's: 1.",
             "event_time, cents, currency\n",
@@ -73,19 +68,13 @@ class EraseCommandIT {
 
     CommandRun erased = run("erase", "ada", "--yes", "--json");
     assertThat(erased.exitCode()).as(erased.err()).isZero();
-    assertThat(erased.json().at("/rows/catalogs").asInt()).isOne();
+    assertThat(erased.json().at("/rows/accounts").asInt()).isOne();
     assertThat(erased.json().at("/remainders/0").asText()).isEqualTo("ada_wip");
     assertThat(home.resolve("erasures/erasures.tsv")).exists();
     assertThat(writer.text(pushers, "TSV")).matches("erased-\\w+\t\\\\N\n");
 
     assertThat(shop.read("cents, email")).containsExactly("7 NULL");
     shop.drop();
-
-    CommandRun again = run("catalog", "apply", catalog.toString());
-    assertThat(again.err()).contains("names an erased person");
-    assertThat(again.out()).contains("nothing to change");
-    assertThat(writer.text("SELECT login, person FROM v_accounts", "TSV"))
-        .matches("erased-\\w+\terased-\\w+\n");
   }
 
   private ClickHouseClient install() throws Exception {

@@ -8,6 +8,8 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.command.ImportingInstallation;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,24 @@ class PipelineCommandsIT extends ImportingInstallation {
   void anErasureSaysThatTheMetricsDoNotShowItYet() {
     assertThat(hookline("erase", "abbott", "--yes"))
         .contains("The metrics do not show this yet, and no worker responds");
+  }
+
+  @Test
+  void anOldCatalogFileBringsNoErasedNameBack() throws IOException {
+    Path catalog =
+        Files.writeString(
+            home.resolve("catalog.yaml"),
+            "{organisation: acme, people: {Bud Abbott: ['github:abbott']}, teams: {shop: [Bud Abbott]}}");
+    assertThat(hookline("catalog", "apply", catalog.toString())).contains("applied");
+    assertThat(command("erase", "abbott").out()).contains("bud abbott (catalog)");
+    erase();
+
+    CommandRun again = command("catalog", "apply", catalog.toString());
+
+    assertThat(again.err()).contains("names an erased person");
+    assertThat(again.out()).contains("nothing to change");
+    assertThat(tablesWithTheName()).isEmpty();
+    lines("TRUNCATE TABLE catalogs");
   }
 
   private CommandRun command(String... arguments) {
