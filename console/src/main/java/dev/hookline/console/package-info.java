@@ -1,7 +1,4 @@
-/**
- * The web page and its read-only API. The page itself is in resources/web of
- * delivery-metrics/reports.
- */
+/** The web page and its read-only API. The scripts that draw panels are in operations/panels. */
 @NullMarked
 package dev.hookline.console;
 

@@ -149,7 +149,7 @@ final class CommitReader implements AutoCloseable {
    * clone lacks a tree.
    */
   private List<String> paths(RevCommit commit, List<ObjectId> parents) throws IOException {
-    ChangedPaths paths = new ChangedPaths(BatchSplitter.MAX_SIZE);
+    ChangedPaths paths = new ChangedPaths(CommitBatcher.MAX_SIZE);
     try (TreeWalk walk = new TreeWalk(reader)) {
       walk.setRecursive(true);
       walk.setFilter(TreeFilter.ANY_DIFF);

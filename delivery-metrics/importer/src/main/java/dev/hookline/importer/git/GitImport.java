@@ -117,7 +117,7 @@ public final class GitImport {
     List<ObjectId> missing =
         commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
     int sent = 0;
-    for (List<ObjectId> batch : BatchSplitter.of(missing)) {
+    for (List<ObjectId> batch : CommitBatcher.of(missing)) {
       progress.accept(sent + " of " + missing.size() + " commits sent");
       List<ObjectNode> commits = new ArrayList<>();
       for (ObjectId commit : batch) {
@@ -159,7 +159,7 @@ public final class GitImport {
         object("type", type, "repository", repository).setAll(fields.apply(elements));
     byte[] body = event.toString().getBytes(UTF_8);
     int size = elements.size();
-    if (size > BatchSplitter.MAX_SIZE || (size > 1 && body.length > MAX_BODY_BYTES)) {
+    if (size > CommitBatcher.MAX_SIZE || (size > 1 && body.length > MAX_BODY_BYTES)) {
       send(type, elements.subList(0, size / 2), fields);
       send(type, elements.subList(size / 2, size), fields);
     } else {

@@ -27,7 +27,13 @@ class EnvironmentPageTest {
   @Test
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
     Set<String> documented = new TreeSet<>();
-    for (String line : Files.readAllLines(ROOT.resolve("docs/reference/environment.md"))) {
+    List<String> lines =
+        new ArrayList<>(Files.readAllLines(ROOT.resolve("docs/reference/environment.md")));
+    Path ofApplication = ROOT.resolve("delivery-metrics/README.md");
+    if (Files.exists(ofApplication)) {
+      lines.addAll(Files.readAllLines(ofApplication));
+    }
+    for (String line : lines) {
       if (line.startsWith("| `HOOKLINE_")) {
         Matcher name = VARIABLE.matcher(line.substring(0, line.indexOf(" | ")));
         while (name.find()) {

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Cuts a list into the batches that become events. */
-final class BatchSplitter {
+final class CommitBatcher {
 
   static final int MAX_SIZE = 512;
 
-  private BatchSplitter() {}
+  private CommitBatcher() {}
 
   /**
    * Cuts into batches of 512, and the rest into batches of 64, 8 and 1. If a list only grows, each
