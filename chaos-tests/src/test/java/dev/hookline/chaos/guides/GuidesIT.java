@@ -87,7 +87,7 @@ class GuidesIT {
                           "sum_of_normalized_events",
                           "sum_of_pull_requests",
                           "hidden_sum",
-                          "own-tables.md")
+                          "derived-tables.md")
                       .doesNotContain("fill_events_by_hour"));
     }
     shell.run("sql 'DROP VIEW hookline_own.hidden_sum'");
