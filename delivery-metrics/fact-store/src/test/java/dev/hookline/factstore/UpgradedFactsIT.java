@@ -25,10 +25,10 @@ class UpgradedFactsIT {
 
       FactStore.updateAll(writer);
 
-      String merged = "SELECT id, title FROM %s WHERE state = 'merged' ORDER BY id";
-      assertThat(writer.text(merged.formatted("v_pull_requests"), "TSV"))
+      String titles = "SELECT id, title FROM %s ORDER BY id";
+      assertThat(writer.text(titles.formatted("v_pull_requests"), "TSV"))
           .isNotEmpty()
-          .isEqualTo(writer.text(merged.formatted("v_pull_request_objects"), "TSV"));
+          .isEqualTo(writer.text(titles.formatted("v_pull_request_objects"), "TSV"));
       assertThat(writer.one(Sql.of("SELECT count(lead_seconds) FROM v_changes"), Long.class))
           .isPositive();
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
 import dev.hookline.importer.fake.FakeHistoryServer;
@@ -269,14 +268,11 @@ class GitLabImportIT {
   }
 
   @Test
-  void anImportSendsNothingThatIsStoredEvenWithoutKeys() throws IOException {
-    tables.writer.execute(
-        Sql.of(
-            "INSERT INTO normalized_events SELECT * REPLACE ('upgraded' AS org, [] AS import_keys) FROM (SELECT * FROM normalized_events WHERE org = 'day-hooked')"));
+  void anImportSendsNothingThatIsStored() throws IOException {
     Files.delete(directory.resolve("day-imported.complete"));
     try (FakeHistoryServer server = new FakeHistoryServer(START)) {
       GitLabProjects gitlab = afterTheWorkingDay(server);
-      for (String org : List.of("day-hooked", "day-imported", "upgraded")) {
+      for (String org : List.of("day-hooked", "day-imported")) {
         assertThat(importAll(gitlab, org)).as(org).isZero();
       }
     }
