@@ -1,11 +1,15 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.status.WorkerProbe;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.server.HttpServers;
 import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
@@ -60,9 +64,16 @@ public final class Worker implements AutoCloseable {
     WorkerPlugin plugin = WorkerPlugin.load();
     List<ScheduledTask> writingTasks = writingTasks(config, plugin);
     Optional<BackupTask> backup = BackupTask.of(config);
+    JobBarrier job =
+        JobBarrier.of(
+            config.kafka(),
+            new FlinkClient(config.flink()),
+            AcceptedEventsWait.TIMEOUT,
+            Sleeper.SYSTEM,
+            step -> {});
     connections =
         new ConnectionTaskManager(
-            config, environment, plugin, new AcceptedEventsWait(config, database));
+            config, environment, plugin, new AcceptedEventsWait(config.outbox(), job));
     LagTask lag = new LagTask(config.kafka());
     // The server starts first, so that no task is running if the port is taken.
     server = new WorkerRoutes(this::tasks, plugin, report, backup, lag).createServer(config);

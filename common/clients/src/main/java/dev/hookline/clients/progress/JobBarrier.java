@@ -2,6 +2,8 @@ package dev.hookline.clients.progress;
 
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,9 +22,19 @@ public interface JobBarrier {
   /** Follows the job with {@link CatchUp}, and tells {@code progress} how far behind it is. */
   static JobBarrier of(
       Connections connections, Duration timeout, Sleeper sleeper, Consumer<String> progress) {
+    return of(connections.kafka(), connections.flink(), timeout, sleeper, progress);
+  }
+
+  /** The same, for a caller without a connection to ClickHouse. */
+  static JobBarrier of(
+      KafkaConfig kafka,
+      FlinkClient flink,
+      Duration timeout,
+      Sleeper sleeper,
+      Consumer<String> progress) {
     return () -> {
-      try (WebhookLog log = new WebhookLog(connections.kafka())) {
-        CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), log.now(), sleeper);
+      try (WebhookLog log = new WebhookLog(kafka)) {
+        CatchUp catchUp = new CatchUp(JobProgress.of(log, flink), log.now(), sleeper);
         return catchUp.await(timeout, progress) ? Optional.empty() : Optional.of(catchUp.reason());
       }
     };
