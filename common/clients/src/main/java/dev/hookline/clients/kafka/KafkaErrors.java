@@ -3,7 +3,6 @@ package dev.hookline.clients.kafka;
 import dev.hookline.clients.HooklineException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -49,10 +48,6 @@ public final class KafkaErrors {
       advice = CHECK_SETTINGS;
     } else if (cause instanceof TimeoutException) {
       advice = "start Kafka, or " + CHECK_SETTINGS;
-    }
-    if ((operation + cause.getMessage()).contains(TopicConfig.MAX_MESSAGE_BYTES_CONFIG)) {
-      advice +=
-          "; if Kafka allows only smaller records, lower kafka.maxRecordSize (HOOKLINE_KAFKA_MAX_RECORD_SIZE)";
     }
     return HooklineException.error(
         "Kafka at %s: %s failed (%s); %s".formatted(servers, operation, cause.getMessage(), advice),

@@ -132,7 +132,8 @@ public final class TopicSetup {
           return Optional.empty();
         }
         if (replicas == 1 || !(e.getCause() instanceof InvalidReplicationFactorException)) {
-          throw e;
+          String response = String.valueOf(e.getCause());
+          throw response.contains(TopicConfig.MAX_MESSAGE_BYTES_CONFIG) ? withSizeAdvice(e) : e;
         }
       }
     }
@@ -219,11 +220,22 @@ public final class TopicSetup {
         });
     if (!changes.isEmpty()) {
       AlterConfigsOptions options = new AlterConfigsOptions().validateOnly(validateOnly);
-      await(
-          "AlterConfigs " + corrections + " on the topic " + topic,
-          admin.incrementalAlterConfigs(Map.of(resource, changes), options).all());
+      try {
+        await(
+            "AlterConfigs " + corrections + " on the topic " + topic,
+            admin.incrementalAlterConfigs(Map.of(resource, changes), options).all());
+      } catch (HooklineException e) {
+        throw corrections.containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG) ? withSizeAdvice(e) : e;
+      }
     }
     return report;
+  }
+
+  private static HooklineException withSizeAdvice(HooklineException e) {
+    return HooklineException.error(
+        e.getMessage()
+            + "; if Kafka allows only smaller records, lower kafka.maxRecordSize (HOOKLINE_KAFKA_MAX_RECORD_SIZE)",
+        e);
   }
 
   private <T> T await(String operation, KafkaFuture<T> future) {
