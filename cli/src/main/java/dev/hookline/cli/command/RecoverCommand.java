@@ -199,8 +199,8 @@ public final class RecoverCommand extends JsonCommand {
               + " For the local stack, run 'hookline down' and 'hookline up'.");
     }
     terminal.print(
-        "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"
-            + " reconcile and audits. If ClickHouse lost data, repeat those since "
+        "Kafka holds only events, so it cannot bring back what commands have stored, such as"
+            + " decisions about rejects. If ClickHouse lost data, repeat those since "
             + backup
                 .map(restoredBackup -> restoredBackup.time().toString())
                 .orElse("the time of its copy")
@@ -216,9 +216,9 @@ public final class RecoverCommand extends JsonCommand {
 
   private static String describe(MissingSpan span) {
     return span.from().equals(Instant.EPOCH)
-        ? "Events received before %s may be missing. Restore them with --backup, or run 'hookline import'."
+        ? "Events received before %s may be missing. Restore them with --backup, or import them."
             .formatted(span.until())
-        : "Events received from %s until %s may be missing. Have them redelivered, or run 'hookline import'."
+        : "Events received from %s until %s may be missing. Have them redelivered, or import them."
             .formatted(span.from(), span.until());
   }
 }
