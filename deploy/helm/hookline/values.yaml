@@ -33,7 +33,7 @@ clickhouse:
   migrationUser: hookline_migration
   # for replicated tables: the name of a cluster with one shard
   cluster: ""
-  # Your own tables, by file name: --set-file 'clickhouse.tables.payments\.sql=payments.sql'
+  # Derived and typed tables, by file name: --set-file 'clickhouse.tables.payments\.sql=payments.sql'
   tables: {}
 
 redis:

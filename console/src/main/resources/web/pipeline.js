@@ -94,7 +94,7 @@ function showState(target, level, text) {
 }
 
 function show(status, org) {
-  const { completeness, factWarnings = [], components = {}, texts = {} } = status;
+  const { completeness, staleDataWarnings = [], components = {}, texts = {} } = status;
   const badge = document.getElementById("completeness");
   const title = completeness.until
     ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC`
@@ -109,8 +109,8 @@ function show(status, org) {
     showState(verdict, "warning", `${title}, but deliveries are refused`);
   } else showState(verdict, completeness.level, title);
   const settings = status.settingsRejected ? [SETTINGS_REJECTED] : [];
-  const warnings = [...factWarnings, ...refused, ...settings].join("\n");
-  setText(document.getElementById("fact-warnings"), withPlainTimes(warnings));
+  const warnings = [...staleDataWarnings, ...refused, ...settings].join("\n");
+  setText(document.getElementById("data-warnings"), withPlainTimes(warnings));
   setText(reason, badge.title);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {
     showState(state, ...(STATES[components[state.dataset.component]] ?? ["", "Unknown"]));

@@ -2,7 +2,7 @@
 import { element, pageTitle, withPlainTimes } from "./dom.js";
 import { metricPanelCard } from "./metric-panel.js";
 
-const { filter, service, created, factWarnings, pages, tables } = JSON.parse(
+const { filter, service, created, staleDataWarnings, pages, tables } = JSON.parse(
   document.getElementById("data").textContent,
 );
 const main = document.querySelector("main");
@@ -13,7 +13,7 @@ main.append(
     { class: "heading" },
     `Hookline report, written on ${new Date(created).toUTCString()}`,
   ),
-  element("p", { class: "fact-warnings" }, withPlainTimes(factWarnings.join("\n"))),
+  element("p", { class: "data-warnings" }, withPlainTimes(staleDataWarnings.join("\n"))),
 );
 for (const [page, panels] of Object.entries(pages)) {
   const cards = panels.map((panel) => {

@@ -79,7 +79,7 @@ final class StatusApi {
         .forEach((component, health) -> components.put(component.label(), health.state().label()));
     return Map.of(
         "completeness", Completeness.of(status, org),
-        "factWarnings", staleDataWarnings(status, org, people),
+        "staleDataWarnings", staleDataWarnings(status, org, people),
         "components", components,
         "refusals", status.gatewaySettings().path("refusals"),
         "refusalWarnings", status.refusalWarnings(),

@@ -168,7 +168,7 @@ class PipelinePageIT {
       browser.awaitText("#refusals", "large/new");
       assertThat(browser.texts("#refusals tbody tr").get(3))
           .contains("401 The signature does not match", "2026-03-02 14:05:00", "--secret");
-      assertThat(browser.texts("#fact-warnings").get(0))
+      assertThat(browser.texts("#data-warnings").get(0))
           .contains("large/broken gets only 401")
           .containsOnlyOnce("gets only 401");
       console.assertAccessible();
@@ -176,7 +176,7 @@ class PipelinePageIT {
       // Only the Pipeline page is about all organisations.
       console.open("page=search&org=acme", PeopleVisibility.HIDDEN);
       browser.awaitTrue("document.querySelector('#completeness[data-level]')");
-      assertThat(browser.texts("#fact-warnings").get(0)).doesNotContain("gets only 401");
+      assertThat(browser.texts("#data-warnings").get(0)).doesNotContain("gets only 401");
     } finally {
       console.setRefusals();
       run("DELETE FROM normalized_events WHERE org = 'large'");

@@ -207,15 +207,15 @@ class WebPageIT {
       run(scope.formatted("'failed', 'a bug about octocat', 1"));
 
       console.open("org=acme");
-      browser.awaitText("#fact-warnings", "behind: they may lack events since 20");
-      browser.awaitText("#fact-warnings", "stay as they were: a bug about octocat");
+      browser.awaitText("#data-warnings", "behind: they may lack events since 20");
+      browser.awaitText("#data-warnings", "stay as they were: a bug about octocat");
       console.assertAccessible();
       console.open("org=acme", PeopleVisibility.HIDDEN);
-      browser.awaitText("#fact-warnings", "ci/github/0 in acme cannot be computed");
-      assertThat(browser.texts("#fact-warnings").get(0)).doesNotContain("octocat");
+      browser.awaitText("#data-warnings", "ci/github/0 in acme cannot be computed");
+      assertThat(browser.texts("#data-warnings").get(0)).doesNotContain("octocat");
       console.open("org=calm");
       browser.awaitTrue("document.querySelector('#completeness[data-level]')");
-      assertThat(browser.texts("#fact-warnings")).containsExactly("");
+      assertThat(browser.texts("#data-warnings")).containsExactly("");
     } finally {
       run(scope.formatted("'written', '', 2"));
       run(FACTS_STAY_CURRENT);

@@ -29,7 +29,7 @@ public final class HtmlReport {
       String filter,
       String service,
       String created,
-      List<String> factWarnings,
+      List<String> staleDataWarnings,
       Map<String, List<PanelHeader>> pages,
       Map<String, PanelResult> tables) {}
 
@@ -41,7 +41,7 @@ public final class HtmlReport {
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if ClickHouse gives no result
    */
   public static String of(PanelReader reader, PanelFilter filter) {
-    List<String> factWarnings =
+    List<String> staleDataWarnings =
         new FactProgress(reader.clickhouse())
             .read()
             .of(filter.org())
@@ -62,7 +62,7 @@ public final class HtmlReport {
                     filter.toString(),
                     filter.service(),
                     created.toString(),
-                    factWarnings,
+                    staleDataWarnings,
                     pages,
                     tables));
     // A title must not be able to end the element that holds the data.

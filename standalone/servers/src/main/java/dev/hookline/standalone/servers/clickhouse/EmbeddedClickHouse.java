@@ -192,7 +192,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
       started.awaitReady("a response from " + httpUrl() + "/ping", this::ping, START_TIMEOUT);
     } catch (StandaloneException e) {
       if (started.isAlive()
-          || !OwnTableData.discard(directory.resolve("data"), DATABASE + "_own")) {
+          || !DerivedTableData.discard(directory.resolve("data"), DATABASE + "_own")) {
         throw e;
       }
       begin();

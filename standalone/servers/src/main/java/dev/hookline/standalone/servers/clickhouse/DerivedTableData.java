@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Keeps the user's own tables from blocking the engine's start. Each refresh creates a table, and a
- * full disk or a power cut can leave its files broken. The rows can be computed again.
+ * Keeps derived tables from blocking the engine's start. Each refresh creates a table, and a full
+ * disk or a power cut can leave its files broken. The rows can be computed again.
  */
-final class OwnTableData {
-  private OwnTableData() {}
+final class DerivedTableData {
+  private DerivedTableData() {}
 
   /**
    * Deletes the inner tables of a database's views, and its empty definitions. The views stay, so
