@@ -24,19 +24,12 @@ class TestNamesTest {
     for (Path file : Checkout.filesOfAllModules("src/test/java")) {
       String name = file.getFileName().toString().replace(".java", "");
       String source = Files.readString(file);
-      if (!name.matches(".*(Test|IT)")
+      if (!name.matches(".*(Test|IT|Experiment)")
           && TEST_METHOD.matcher(source).find()
           && !INHERITED.matcher(source).find()) {
         inNoTier.add(name);
       }
     }
-    assertThat(inNoTier)
-        .containsExactlyInAnyOrder(
-            "BatchesExperiment",
-            "TypedTablesExperiment",
-            "KilledServerExperiment",
-            "LargeAuditExperiment",
-            "ReleaseRecorder",
-            "SoakExperiment");
+    assertThat(inNoTier).containsExactly("ReleaseRecorder");
   }
 }
