@@ -52,12 +52,14 @@ abstract class PipelinePageChecks {
             Path.of(System.getProperty("hookline.root"), "deploy/prometheus/alerts.yml"));
     // This metric exists only while an event has waited for a day; CompletenessTest shows it.
     String expiry = "hookline_pipeline_" + Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS.label();
+    // Without an application, this metric is absent, and its part of the rule matches nothing.
+    String ofApplication = "hookline_pipeline_facts_age_seconds";
     List<String> names =
         Pattern.compile("hookline_(gateway|pipeline)\\w+")
             .matcher(rules)
             .results()
             .map(name -> name.group())
-            .filter(name -> !name.equals(expiry))
+            .filter(name -> !name.equals(expiry) && !name.equals(ofApplication))
             .toList();
     poll("the metrics")
         .untilAsserted(
