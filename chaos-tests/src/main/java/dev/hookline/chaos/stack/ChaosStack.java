@@ -41,8 +41,9 @@ import java.util.function.Function;
 import redis.clients.jedis.Jedis;
 
 /**
- * Runs the product as real processes: two gateways, the job, the worker, Kafka, Redis and
- * ClickHouse. Gateways, job and worker connect through proxies. The suite itself connects directly.
+ * Runs the product as real processes: two gateways, the job, the worker, the console, Kafka, Redis
+ * and ClickHouse. Gateways, job and worker connect through proxies. The console and the suite
+ * itself connect directly.
  *
  * <pre>
  *   traffic ─► gateway-1, gateway-2 ─► proxy ─► Redis
@@ -77,6 +78,7 @@ public final class ChaosStack implements AutoCloseable {
   private JobCluster job;
   private FlinkClient flink;
   private ServerProcess worker;
+  private ServerProcess console;
 
   private ChaosStack(StackPlan plan, Consumer<String> progress) {
     this.plan = plan;
@@ -179,7 +181,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private void startGatewaysAndWorker() {
-    progress.accept("Starting the gateways and the worker ...");
+    progress.accept("Starting the gateways, the worker and the console ...");
     ServerLauncher launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
     for (int number = 1; number <= GATEWAYS; number++) {
       gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxy("redis").port())));
@@ -188,6 +190,10 @@ public final class ChaosStack implements AutoCloseable {
     worker =
         closeLater(
             launcher.startWorker(servers.clickHouse(), clickHouseUrl, job.cluster().endpoint()));
+    console =
+        closeLater(
+            launcher.startConsole(
+                servers.clickHouse(), job.cluster().endpoint(), worker.endpoint()));
   }
 
   private <T extends AutoCloseable> T closeLater(T resource) {
@@ -230,6 +236,11 @@ public final class ChaosStack implements AutoCloseable {
   /** Returns the worker's process. */
   public ManagedService worker() {
     return worker;
+  }
+
+  /** Returns the console's process. */
+  public ManagedService console() {
+    return console;
   }
 
   /** Returns the Redis process. */
@@ -309,6 +320,7 @@ public final class ChaosStack implements AutoCloseable {
     services.addAll(job.cluster().members());
     services.addAll(gateways);
     services.add(worker);
+    services.add(console);
     return services;
   }
 

@@ -8,9 +8,11 @@ import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.standalone.supervisor.ServerProcess.Launch;
 import dev.hookline.standalone.supervisor.ServerProcess.Program;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
-/** Writes the settings of the gateways and of the worker, and starts them. */
+/** Writes the settings of the gateways, the worker and the console, and starts them. */
 final class ServerLauncher {
 
   private static final String GATEWAY_SETTINGS =
@@ -32,11 +34,23 @@ final class ServerLauncher {
       audit: {interval: 2min}
       """;
 
+  private static final String CONSOLE_SETTINGS =
+      """
+      listen: 127.0.0.1:%d
+      clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}"}
+      admin: %s
+      flink: %s
+      worker: %s
+      """;
+
   private final Path dist;
   private final DataDirectory directory;
 
   /** The bootstrap servers. */
   private final String kafka;
+
+  /** The admin port of each gateway that was started. */
+  private final List<String> adminUrls = new ArrayList<>();
 
   ServerLauncher(Path dist, DataDirectory directory, String kafka) {
     this.dist = dist;
@@ -55,6 +69,7 @@ final class ServerLauncher {
         yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }
+    adminUrls.add(url(adminPort));
     return start(Program.GATEWAY, name, yaml.toString(), port, adminPort);
   }
 
@@ -70,6 +85,21 @@ final class ServerLauncher {
             clickHouse.writerPassword(),
             flinkUrl);
     return start(Program.WORKER, name, yaml, port, port);
+  }
+
+  /** Starts the console, which reads the status through no proxy. The gateways must be started. */
+  ServerProcess startConsole(EmbeddedClickHouse clickHouse, String flinkUrl, String workerUrl) {
+    String name = "console";
+    int port = directory.choosePort(name, 0);
+    String yaml =
+        CONSOLE_SETTINGS.formatted(
+            port,
+            clickHouse.httpUrl(),
+            clickHouse.analystPassword(),
+            adminUrls.get(0),
+            flinkUrl,
+            workerUrl);
+    return start(Program.CONSOLE, name, yaml, port, port);
   }
 
   private ServerProcess start(Program program, String name, String yaml, int port, int adminPort) {
