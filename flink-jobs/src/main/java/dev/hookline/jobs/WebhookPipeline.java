@@ -6,6 +6,7 @@ import dev.hookline.jobs.decode.DecodeWebhook;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourlyMetrics;
+import dev.hookline.jobs.metrics.HourlyMetricsOperator;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EncodedEvent;
@@ -131,7 +132,7 @@ public final class WebhookPipeline {
         .transform(
             OperatorIds.HOURLY_METRICS,
             TypeInformation.of(PersonHour.class),
-            new BootstrapOperator<>(windows, stored))
+            new HourlyMetricsOperator(windows, stored))
         .uid(OperatorIds.HOURLY_METRICS);
   }
 

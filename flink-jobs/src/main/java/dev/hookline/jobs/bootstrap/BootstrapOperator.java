@@ -3,9 +3,11 @@ package dev.hookline.jobs.bootstrap;
 import org.apache.flink.api.common.TaskInfo;
 import org.apache.flink.runtime.state.KeyGroupRangeAssignment;
 import org.apache.flink.runtime.state.StateInitializationContext;
+import org.apache.flink.runtime.state.VoidNamespace;
 import org.apache.flink.runtime.state.VoidNamespaceSerializer;
 import org.apache.flink.streaming.api.SimpleTimerService;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
+import org.apache.flink.streaming.api.operators.InternalTimerService;
 import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
 
 /**
@@ -14,8 +16,7 @@ import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
  * <p>All subtasks read the same events, because the job inserts none before its first checkpoint.
  * That checkpoint starts only when every subtask has filled its state.
  */
-public final class BootstrapOperator<
-        K, I, O, F extends KeyedProcessFunction<K, I, O> & Bootstrappable<K>>
+public class BootstrapOperator<K, I, O, F extends KeyedProcessFunction<K, I, O> & Bootstrappable<K>>
     extends KeyedProcessOperator<K, I, O> {
   private static final long serialVersionUID = 1L;
 
@@ -43,9 +44,13 @@ public final class BootstrapOperator<
   public void open() throws Exception {
     super.open();
     if (!restored) {
-      var timers = getInternalTimerService(TIMERS, VoidNamespaceSerializer.INSTANCE, this);
-      function.bootstrap(stored, this::selectKey, new SimpleTimerService(timers));
+      function.bootstrap(stored, this::selectKey, new SimpleTimerService(timers()));
     }
+  }
+
+  /** Returns the function's timers. */
+  protected final InternalTimerService<VoidNamespace> timers() {
+    return getInternalTimerService(TIMERS, VoidNamespaceSerializer.INSTANCE, this);
   }
 
   private boolean selectKey(K key) {

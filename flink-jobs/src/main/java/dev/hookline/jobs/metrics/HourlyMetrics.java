@@ -128,9 +128,13 @@ public final class HourlyMetrics
     hours.put(hour, totals);
     if (!changedHours.contains(hour)) {
       changedHours.put(hour, true);
-      long now = timers.currentProcessingTime();
-      timers.registerProcessingTimeTimer((now / fireIntervalMillis + 1) * fireIntervalMillis);
+      timers.registerProcessingTimeTimer(nextFiring(timers.currentProcessingTime()));
     }
+  }
+
+  /** Returns the first firing after a processing time, both in epoch millis. */
+  long nextFiring(long now) {
+    return (now / fireIntervalMillis + 1) * fireIntervalMillis;
   }
 
   @Override

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
-import dev.hookline.jobs.bootstrap.BootstrapOperator;
 import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.dedup.FirstDelivery;
 import dev.hookline.jobs.reject.Reject;
@@ -38,6 +37,7 @@ class HourlyMetricsTest {
       new OutputTag<>("rejects", TypeInformation.of(Reject.class));
   private static final Duration RETENTION = Duration.ofDays(12);
   private static final long FIRE_INTERVAL = 5_000;
+  private static final long TEN_MINUTES = 600_000;
   private static final long HOUR = Instant.parse("2026-03-05T10:00:00Z").toEpochMilli();
   private static final long REMOVAL_TIME = Lateness.endOf(HOUR) + RETENTION.toMillis();
 
@@ -101,6 +101,17 @@ class HourlyMetricsTest {
     harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues())
         .containsExactly(row(HOUR, 1, Map.of(Metric.PR_MERGED, 1L)));
+  }
+
+  @Test
+  void aChangeFromAClockThatWasAheadIsEmittedSoonAfterARestore() throws Exception {
+    harness.setProcessingTime(TEN_MINUTES);
+    send(event("a"));
+    restore(harness.snapshot(1, 1));
+    harness.setProcessingTime(FIRE_INTERVAL);
+    assertThat(harness.extractOutputValues())
+        .containsExactly(row(HOUR, 1, Map.of(Metric.PR_MERGED, 1L)));
+    assertThat(harness.numProcessingTimeTimers()).isZero();
   }
 
   @Test
@@ -248,7 +259,7 @@ class HourlyMetricsTest {
       newHarness() throws Exception {
     metrics = new MetricsEnvironment();
     return new KeyedOneInputStreamOperatorTestHarness<>(
-        new BootstrapOperator<>(
+        new HourlyMetricsOperator(
             new HourlyMetrics(RETENTION, Duration.ofMillis(FIRE_INTERVAL), REJECTS),
             new StoredHours(storedHours)),
         HourlyMetrics::key,

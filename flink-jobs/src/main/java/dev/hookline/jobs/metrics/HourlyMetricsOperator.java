@@ -1,0 +1,60 @@
+package dev.hookline.jobs.metrics;
+
+import dev.hookline.jobs.bootstrap.BootstrapOperator;
+import dev.hookline.jobs.bootstrap.StoredState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.flink.api.java.tuple.Tuple3;
+import org.apache.flink.runtime.state.VoidNamespace;
+import org.apache.flink.streaming.api.operators.InternalTimerService;
+
+/**
+ * Runs {@link HourlyMetrics}, and fires the timers that a wrong clock has put into the future.
+ *
+ * <p>A timer that was registered while the TaskManager's clock was ahead is part of the checkpoint.
+ * Once the clock is corrected, or the task runs on another host, the changed hours of that person
+ * would wait until the wrong time has come.
+ */
+public final class HourlyMetricsOperator
+    extends BootstrapOperator<
+        Tuple3<String, String, String>, Contribution, PersonHour, HourlyMetrics> {
+  private static final long serialVersionUID = 1L;
+
+  /** A check reads one timer for each person whose hours have changed since the last firing. */
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  private record Timer(Object key, long time) {}
+
+  /** Creates the operator. */
+  public HourlyMetricsOperator(HourlyMetrics function, StoredState stored) {
+    super(function, stored);
+  }
+
+  @Override
+  public void open() throws Exception {
+    super.open();
+    // The delay is measured by a monotonic clock. The task cancels the schedule when it ends.
+    var unused =
+        getProcessingTimeService()
+            .scheduleWithFixedDelay(time -> fireFutureTimers(), 0, CHECK_INTERVAL.toMillis());
+  }
+
+  private void fireFutureTimers() throws Exception {
+    InternalTimerService<VoidNamespace> timers = timers();
+    long now = timers.currentProcessingTime();
+    long latest = ((HourlyMetrics) userFunction).nextFiring(now);
+    List<Timer> future = new ArrayList<>();
+    timers.forEachProcessingTimeTimer(
+        (namespace, time) -> {
+          if (time > latest) {
+            future.add(new Timer(getCurrentKey(), time));
+          }
+        });
+    for (Timer timer : future) {
+      setCurrentKey(timer.key());
+      timers.deleteProcessingTimeTimer(VoidNamespace.INSTANCE, timer.time());
+      timers.registerProcessingTimeTimer(VoidNamespace.INSTANCE, now);
+    }
+  }
+}
