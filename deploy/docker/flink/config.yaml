@@ -115,5 +115,6 @@ execution:
     # with Flink's default a SIGTERM would delete the checkpoints
     externalized-checkpoint-retention: RETAIN_ON_CANCELLATION
     num-retained: 3
-    # an aborted checkpoint must not restart the job
-    tolerable-failed-checkpoints: 100
+    # One failed checkpoint must not restart the job. But no row is written meanwhile, and a restart replaces the
+    # connections that hang.
+    tolerable-failed-checkpoints: 2

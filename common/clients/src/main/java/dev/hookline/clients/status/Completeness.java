@@ -51,9 +51,6 @@ public record Completeness(Level level, String title, String reason, @Nullable S
       "Files of its tables are missing. Restart ClickHouse: locally with 'hookline down' and"
           + " 'hookline up --detach'. Then run 'hookline recover', with '--backup latest' if there is a backup.";
 
-  /** Checkpoints are seconds apart, and rows are written when one completes. */
-  private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
-
   private static final double STARTUP_SECONDS = 30;
 
   /** Twice the maximum of the worker's audit.interval. */
@@ -184,7 +181,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "The worker does not report the outbox, so accepted events may wait there.");
     }
     if (!status.isUp(JOB)
-        || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= MAX_CHECKPOINT_AGE_SECONDS) {
+        || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= StallProbe.MAX_CHECKPOINT_AGE_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
     }

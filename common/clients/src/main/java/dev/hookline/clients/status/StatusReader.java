@@ -10,6 +10,7 @@ import dev.hookline.clients.progress.ApplicationProgress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -98,6 +99,7 @@ public final class StatusReader {
         .map(checkpoint -> Duration.between(checkpoint.completedAt(), Instant.now()))
         .ifPresent(age -> status.set(Figure.CHECKPOINT_AGE_SECONDS, age));
     client.sourceUptime().value().ifPresent(uptime -> status.set(Figure.RUNNING_SECONDS, uptime));
+    StallProbe.check(status, () -> client.tasks().value().orElse(List.of()));
     if (kafka.isEmpty()) {
       client.sumOfMetric(PENDING).value().ifPresent(lag -> status.set(Figure.LAG_RECORDS, lag));
       client.sumOfMetric(DROPPED).value().ifPresent(n -> status.set(Figure.DUPLICATES_IN_JOB, n));

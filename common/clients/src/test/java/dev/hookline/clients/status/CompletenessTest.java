@@ -2,10 +2,12 @@ package dev.hookline.clients.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.flink.FlinkClient.Subtask;
 import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
 import dev.hookline.testsupport.junit.StubServer;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -101,6 +103,23 @@ class CompletenessTest {
     status.figures().put(figure, value);
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"59, 600, true", "60, 5, false", ", 59, true", ", 60, false"})
+  void aRunningJobWithoutCheckpointsIsAProblemThatNamesItsTaskManagers(
+      Double checkpointAge, double uptime, boolean healthy) {
+    status.figures().compute(Figure.CHECKPOINT_AGE_SECONDS, (name, old) -> checkpointAge);
+    status.figures().put(Figure.RUNNING_SECONDS, uptime);
+
+    StallProbe.check(
+        status,
+        () -> List.of(new Subtask(1, "RUNNING", "tm-2"), new Subtask(0, "RUNNING", "tm-1")));
+
+    assertThat(status.isHealthy()).isEqualTo(healthy);
+    assertThat(status.problems())
+        .hasSize(healthy ? 0 : 1)
+        .allMatch(line -> line.contains("no checkpoint") && line.contains("(tm-1, tm-2)"));
   }
 
   @Test
