@@ -1,4 +1,4 @@
-/** Pure functions that compare the senders' history with ClickHouse's tables. */
+/** Pure functions that compare the senders' history with ClickHouse's tables and the status. */
 @NullMarked
 package dev.hookline.chaos.checker;
 

@@ -16,7 +16,11 @@ public enum Mutant {
   /** The sink retries with a new block, which has a new token. */
   BLOCK_REBUILT_INSTEAD_OF_RESENT("NoDuplicates", "ViewsAgree"),
   /** A SummingMergeTree without the block in its key counts the events. */
-  VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree");
+  VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree"),
+  /** The status takes a running job for one that writes, however old its last checkpoint is. */
+  RUNNING_MEANS_WRITING("StallIsReported"),
+  /** An audit claims the time of its start, although it left out what the job had not read. */
+  COMPLETE_UNTIL_THE_AUDIT("ClaimsAreTrue");
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> caughtBy;

@@ -56,6 +56,11 @@ final class PingGenerator {
 
   /** Generates events, and records each as sent once and accepted. */
   List<EncodedEvent> events(int count) {
+    return events(count, start);
+  }
+
+  /** Like {@link #events(int)}, with the time at which the events were sent. */
+  List<EncodedEvent> events(int count, Instant sentAt) {
     List<EncodedEvent> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       OutgoingDelivery delivery = next(ORG, random);
@@ -65,13 +70,13 @@ final class PingGenerator {
               delivery.identity().toString(),
               1,
               1,
-              start.toEpochMilli(),
-              start.toEpochMilli() + 1,
+              sentAt.toEpochMilli(),
+              sentAt.toEpochMilli() + 1,
               AttemptOutcome.OK,
               202,
               ""));
       WebhookRecord record =
-          EventFactory.record(delivery.identity(), delivery.eventType(), delivery.body(), start);
+          EventFactory.record(delivery.identity(), delivery.eventType(), delivery.body(), sentAt);
       events.add(event(record, i));
     }
     return events;

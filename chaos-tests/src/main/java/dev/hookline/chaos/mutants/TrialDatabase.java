@@ -23,6 +23,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** A new database with the product's schema and blocked merges. The sink reaches it by a proxy. */
 final class TrialDatabase implements AutoCloseable {
@@ -39,11 +40,16 @@ final class TrialDatabase implements AutoCloseable {
   private final FaultyProxy proxy;
   private final ClickHouseClient client;
 
+  /** Creates a database without the object tables. */
   TrialDatabase(EmbeddedClickHouse clickHouse) {
+    this(clickHouse, EventSchema::migrate);
+  }
+
+  TrialDatabase(EmbeddedClickHouse clickHouse, Consumer<MigrationSettings> migration) {
     this.clickHouse = clickHouse;
     URI server = URI.create(clickHouse.httpUrl());
     String password = clickHouse.writerPassword();
-    EventSchema.migrate(
+    migration.accept(
         MigrationSettings.of(
                 server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
             .withDatabase(name));
@@ -51,6 +57,11 @@ final class TrialDatabase implements AutoCloseable {
     Ledger.create(client);
     MergeBlocker.apply(client);
     proxy = FaultyProxy.to(clickHouse.port());
+  }
+
+  /** Returns a client with the writer's rights, which bypasses the proxy. */
+  ClickHouseClient client() {
+    return client;
   }
 
   void run(String statement) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.chaos.checker.ClaimsAreTrue;
+import dev.hookline.chaos.checker.StallIsReported;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.FaultResult;
@@ -43,7 +45,9 @@ public final class ChaosReport {
           new Counter("PayloadIntact", "payload_mismatch", "payloads"),
           new Counter("ViewsAgree", "view_difference", "views"),
           new Counter("AggregatesAgree", "aggregate_difference", "aggregates"),
-          new Counter("ObjectsAgree", "object_difference", "objects"));
+          new Counter("ObjectsAgree", "object_difference", "objects"),
+          new Counter(ClaimsAreTrue.NAME, "false_claims", "false claims"),
+          new Counter(StallIsReported.NAME, "unreported_stalls", "unreported stalls"));
 
   private final long seed;
   private final String commit;
@@ -53,6 +57,7 @@ public final class ChaosReport {
   private final FaultCounts faults = new FaultCounts();
   private DeliveryCounts deliveries = new DeliveryCounts(0, 0, 0, 0);
   private long rows;
+  private StatusCounts status = StatusCounts.NONE;
   @JsonIgnore private final Map<Counter, Long> violations = new LinkedHashMap<>();
   private final Map<String, List<Double>> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
@@ -106,6 +111,7 @@ public final class ChaosReport {
     }
     deliveries = deliveries.plus(result.deliveries);
     rows += result.newRows;
+    status = status.plus(result.status);
     violations.replaceAll((counter, count) -> count + result.countViolations(counter.checker()));
     result.recoverySeconds.forEach(
         (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new ArrayList<>()).add(time));
@@ -197,6 +203,12 @@ public final class ChaosReport {
       text.format(
           "deliveries %d, %d acknowledged, %d unknown; %d rows%n",
           deliveries.sent(), deliveries.acknowledged(), deliveries.unknown(), rows);
+      text.format(
+          "status     %d samples, %d unknown; %d claims checked; longest unreported stall %.0f s%n",
+          status.samples(),
+          status.unknown(),
+          status.claimsChecked(),
+          status.longestUnreportedSeconds());
       StringJoiner counts = new StringJoiner(", ");
       violations.forEach((counter, count) -> counts.add(count + " " + counter.label()));
       text.format("violations %s%n", counts);

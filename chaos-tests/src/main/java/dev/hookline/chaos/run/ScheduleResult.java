@@ -25,6 +25,7 @@ final class ScheduleResult {
 
   int concurrentFaults;
   DeliveryCounts deliveries;
+  StatusCounts status = StatusCounts.NONE;
   long newRows;
 
   ScheduleResult(long seed) {

@@ -5,7 +5,9 @@ import dev.hookline.audit.ObjectFindings;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.checker.DrainedInTime;
+import dev.hookline.chaos.checker.LiveObservations;
 import dev.hookline.chaos.checker.Observations;
+import dev.hookline.chaos.checker.StatusSample;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.nemesis.FaultResult;
@@ -76,9 +78,12 @@ final class ScheduleRun {
 
   ScheduleResult run(long earlierRows) throws InterruptedException {
     var earlierDeliveries = DeliveryCounts.of(log.history());
-    attempt("sending deliveries", this::deliver);
-    attempt("restarting a process", this::restartDeadProcesses);
-    attempt("checking", () -> check(earlierRows));
+    try (StatusMonitor status = new StatusMonitor(stack, log, progress)) {
+      attempt("sending deliveries", this::deliver);
+      attempt("restarting a process", this::restartDeadProcesses);
+      attempt("checking", () -> check(earlierRows));
+      attempt("checking the status", () -> checkStatus(status.samples()));
+    }
     result.deliveries = DeliveryCounts.of(log.history()).minus(earlierDeliveries);
     progress.accept(
         "%d events, %d violations"
@@ -225,6 +230,18 @@ final class ScheduleRun {
               differingBlocks + " blocks differ from the table"));
     }
     restartDeadProcesses();
+  }
+
+  private void checkStatus(List<StatusSample> samples) {
+    LiveObservations observed = new LiveObservations(log.history(), samples);
+    for (DataLoss loss : losses) {
+      observed = observed.after(loss);
+    }
+    result.violations.addAll(observed.check());
+    result.status = StatusCounts.of(observed);
+    if (result.status.unknown() == result.status.samples()) {
+      result.inconclusive.add("the status could never be read; see the console's log");
+    }
   }
 
   /** Waits until the worker's own audit proves that the data is complete again after a recovery. */

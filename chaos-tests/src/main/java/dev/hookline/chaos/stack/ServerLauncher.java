@@ -31,7 +31,7 @@ final class ServerLauncher {
       kafka: {bootstrapServers: "%s"}
       clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
       flink: %s
-      audit: {interval: 2min}
+      audit: {interval: 30s}
       """;
 
   private static final String CONSOLE_SETTINGS =

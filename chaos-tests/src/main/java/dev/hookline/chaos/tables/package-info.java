@@ -1,4 +1,4 @@
-/** Reads ClickHouse's tables, and keeps merges from hiding duplicates. */
+/** Reads ClickHouse's tables and the status, and keeps merges from hiding duplicates. */
 @NullMarked
 package dev.hookline.chaos.tables;
 

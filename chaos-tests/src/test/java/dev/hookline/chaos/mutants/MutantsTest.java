@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Checker;
 import dev.hookline.chaos.checker.Checkers;
+import dev.hookline.chaos.checker.ClaimsAreTrue;
+import dev.hookline.chaos.checker.StallIsReported;
 import dev.hookline.chaos.checker.Violation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MutantsTest {
@@ -31,7 +34,11 @@ class MutantsTest {
 
   @Test
   void eachNamesCheckersThatExist() {
-    List<String> checkers = Checkers.all().stream().map(Checker::name).toList();
+    List<String> checkers =
+        Stream.concat(
+                Checkers.all().stream().map(Checker::name),
+                Stream.of(ClaimsAreTrue.NAME, StallIsReported.NAME))
+            .toList();
     assertThat(Mutant.values())
         .allSatisfy(mutant -> assertThat(mutant.caughtBy()).isNotEmpty().isSubsetOf(checkers));
   }

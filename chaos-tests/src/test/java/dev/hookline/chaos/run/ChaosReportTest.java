@@ -35,6 +35,7 @@ class ChaosReportTest {
     result.inconclusive.addAll(inconclusive);
     result.deliveries = new DeliveryCounts(10, 9, 1, 2);
     result.newRows = 9;
+    result.status = new StatusCounts(10, 1, 4, (double) seed);
     return result;
   }
 
@@ -59,6 +60,9 @@ class ChaosReportTest {
     assertThat(json.path("rows").asInt()).isEqualTo(27);
     assertThat(json.at("/recovery_seconds/kill-kafka").toString())
         .isEqualTo("{\"n\":3,\"median\":8.0,\"max\":9.0}");
+    assertThat(json.path("status").toString())
+        .isEqualTo(
+            "{\"samples\":30,\"unknown\":3,\"claims_checked\":12,\"longest_unreported_seconds\":9.0}");
     assertThat(report.text()).contains("3 of 3 took effect");
   }
 

@@ -60,12 +60,17 @@ public final class StatusReader {
 
   /** Queries every component. */
   public Status read() {
+    return read(APPLICATION);
+  }
+
+  /** Like {@link #read()}, with another application than that on the class path. */
+  public Status read(ApplicationProgress application) {
     Status status = new Status();
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // The job comes first and its sinks last: Flink fetches their metrics in between.
     readJob(client, status);
     new GatewayProbe(gateway, admin, kafka.map(KafkaConfig::topic)).readInto(status);
-    new ClickHouseProbe(clickHouse, APPLICATION).readInto(status);
+    new ClickHouseProbe(clickHouse, application).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
     // Like the topic, these are checked only for the command: the web page reads too often.
     if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {

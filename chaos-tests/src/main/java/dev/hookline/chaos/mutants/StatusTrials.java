@@ -1,0 +1,146 @@
+package dev.hookline.chaos.mutants;
+
+import dev.hookline.chaos.checker.LiveObservations;
+import dev.hookline.chaos.checker.StatusSample;
+import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.tables.StatusSampler;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Figure;
+import dev.hookline.clients.status.Health;
+import dev.hookline.clients.status.Status;
+import dev.hookline.clients.status.StatusReader;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.Schema;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.StubServer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Runs the mutants of the status on a job that has written some events and then stalls. The status
+ * reads a real ClickHouse. A stub answers for the gateway and for Flink, so that a stall of minutes
+ * needs no wait.
+ */
+final class StatusTrials {
+
+  private static final int EVENTS = 20;
+  private static final Duration SHORT_STALL = Duration.ofSeconds(20);
+  private static final Duration LONG_STALL = Duration.ofMinutes(2);
+  private static final int SAMPLES = 2;
+  private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
+
+  /** An audit that has just passed, up to the first record that the job has not committed. */
+  private static final Sql AUDIT =
+      Sql.of(
+          """
+          INSERT INTO audits (audited_at, started_at, ok, settled, continuous, complete_until)
+          SELECT now64(3), now64(3), true, true, true, {until:DateTime64(3, 'UTC')}""");
+
+  private static final String COMPLETE_UNTIL_THE_AUDIT =
+      "CREATE OR REPLACE VIEW v_audits AS SELECT * REPLACE (toNullable(started_at) AS complete_until) FROM audits FINAL";
+
+  private final TrialDatabase database;
+  private final StubServer stub;
+  private final PingGenerator pings;
+  private final Instant stalledAt = Instant.now().truncatedTo(ChronoUnit.MILLIS).minus(SHORT_STALL);
+
+  private StatusTrials(TrialDatabase database, StubServer stub, Random random) {
+    this.database = database;
+    this.stub = stub;
+    this.pings = new PingGenerator(random);
+  }
+
+  static List<Trial> run(EmbeddedClickHouse clickHouse, Random random) throws Exception {
+    try (TrialDatabase database =
+            new TrialDatabase(
+                clickHouse,
+                settings -> new Migrator(settings, List.of(Schema.pipeline())).migrate());
+        StubServer stub = new StubServer()) {
+      StatusTrials trials = new StatusTrials(database, stub, random);
+      trials.stallTheJob();
+      return List.of(trials.runningMeansWriting(), trials.completeUntilTheAudit());
+    }
+  }
+
+  private void stallTheJob() throws Exception {
+    try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), database.sink().build(), null)) {
+      task.read(pings.events(EVENTS, stalledAt.minusSeconds(10)));
+      task.checkpoint(1);
+      task.read(pings.events(EVENTS, stalledAt));
+    }
+    database.client().execute(AUDIT.bind("until", stalledAt));
+    stub.stub("/readyz", "ok")
+        .stub("/metrics", "")
+        .stub("/settings", "{}")
+        .stub("/overview", "{}")
+        .stub(
+            "/jobs/overview",
+            """
+            {"jobs": [{"jid": "j", "state": "RUNNING", "tasks": {"total": 1, "running": 1}}]}""")
+        .stub("/jobs/j", "{\"vertices\": [{\"id\": \"source\", \"duration\": 600000}]}");
+  }
+
+  private Trial runningMeansWriting() {
+    Consumer<Status> ignoreCheckpoints =
+        status -> {
+          status.components().put(Component.JOB, new Health(Health.State.UP, ""));
+          status.figures().put(Figure.CHECKPOINT_AGE_SECONDS, 0.0);
+        };
+    return new Trial(
+        Mutant.RUNNING_MEANS_WRITING,
+        check(LONG_STALL, ignoreCheckpoints),
+        check(LONG_STALL, status -> {}));
+  }
+
+  /** The stall is still too short to be reported, so the status is green. */
+  private Trial completeUntilTheAudit() {
+    List<Violation> control = check(SHORT_STALL, status -> {});
+    database.run(COMPLETE_UNTIL_THE_AUDIT);
+    return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, status -> {}), control);
+  }
+
+  /** Samples the status as it is when the job has been stalled for a time, and checks it. */
+  private List<Violation> check(Duration stall, Consumer<Status> mutation) {
+    StatusSampler sampler =
+        new StatusSampler(
+            () -> {
+              Status status = readStatus(stall);
+              mutation.accept(status);
+              return Completeness.of(status);
+            },
+            database.client(),
+            pings::history);
+    List<StatusSample> samples =
+        IntStream.range(0, SAMPLES)
+            .mapToObj(number -> stalledAt.plus(stall).plus(SAMPLE_INTERVAL.multipliedBy(number)))
+            .map(time -> sampler.sample(Clock.fixed(time, ZoneOffset.UTC)))
+            .toList();
+    return new LiveObservations(pings.history(), samples).check();
+  }
+
+  private Status readStatus(Duration checkpointAge) {
+    long checkpoint = Instant.now().minus(checkpointAge).toEpochMilli();
+    stub.stub(
+        "/jobs/j/checkpoints",
+        "{\"latest\": {\"completed\": {\"latest_ack_timestamp\": %d}}}".formatted(checkpoint));
+    return new StatusReader(
+            Optional.empty(),
+            stub.base(),
+            Optional.empty(),
+            stub.base(),
+            database.client(),
+            Optional.empty())
+        .read(new ApplicationProgress() {});
+  }
+}

@@ -1,0 +1,76 @@
+package dev.hookline.chaos.tables;
+
+import dev.hookline.chaos.checker.StatusSample;
+import dev.hookline.chaos.checker.StatusSample.State;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.simulator.traffic.SenderHistory;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Reads the status and, if it is green, looks for accepted events without a row. */
+public final class StatusSampler {
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(20);
+
+  /** It reads the tables, because FINAL is slow while merges are blocked. */
+  private static final String STORED =
+      """
+      SELECT concat(org, ':', source, ':', event_id) FROM normalized_events
+      UNION ALL SELECT concat(org, ':', source, ':', event_id) FROM rejected_events""";
+
+  /** Reads the status as the page shows it. */
+  public interface StatusSource {
+    /** Returns the current status. */
+    Completeness read() throws IOException;
+  }
+
+  private final StatusSource status;
+  private final ClickHouseClient clickHouse;
+  private final Supplier<SenderHistory> history;
+
+  /** Creates a sampler. The client needs the writer's rights. */
+  public StatusSampler(
+      StatusSource status, ClickHouseClient clickHouse, Supplier<SenderHistory> history) {
+    this.status = status;
+    this.clickHouse = clickHouse.withTimeout(QUERY_TIMEOUT);
+    this.history = history;
+  }
+
+  /**
+   * Takes a sample, whose state is unknown if a server does not respond.
+   *
+   * @param clock the sender's, because that of any server may be wrong
+   */
+  public StatusSample sample(Clock clock) {
+    Instant start = clock.instant();
+    try {
+      Completeness answer = status.read();
+      if (answer.level() != Completeness.Level.GOOD) {
+        String text = answer.title() + ". " + answer.reason();
+        return new StatusSample(
+            start, clock.instant(), State.NOT_GREEN, text, Optional.empty(), Set.of());
+      }
+      Set<String> withoutRow = withoutRow();
+      Optional<Instant> until = Optional.ofNullable(answer.until()).map(Instant::parse);
+      return new StatusSample(
+          start, clock.instant(), State.GREEN, answer.title(), until, withoutRow);
+    } catch (IOException | HooklineException e) {
+      return new StatusSample(
+          start, clock.instant(), State.UNKNOWN, e.toString(), Optional.empty(), Set.of());
+    }
+  }
+
+  private Set<String> withoutRow() {
+    Set<String> identities = new HashSet<>(history.get().acknowledged());
+    clickHouse.text(STORED, "TSVRaw").lines().forEach(identities::remove);
+    return Set.copyOf(identities);
+  }
+}
