@@ -28,6 +28,7 @@ class StartJobManagerTest {
   private Path state;
   private Path call;
   private String named = "";
+  private boolean ha;
 
   private record Run(int exitCode, String output) {}
 
@@ -58,6 +59,9 @@ class StartJobManagerTest {
                 "f")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
+    if (ha) {
+      builder.command().add(2, "--ha");
+    }
     builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("FLINK_CONF_DIR", "/flink/conf");
     builder.environment().put("HOOKLINE_RESTORE_FROM", named);
@@ -214,6 +218,28 @@ class StartJobManagerTest {
   }
 
   @Test
+  void aCheckpointThatIsOverwrittenWithZerosIsStillTheNewest() throws Exception {
+    start();
+    completeCheckpoint("000001", 9);
+    Path newest = completeCheckpoint("000001", 10);
+    Files.write(newest.resolve("_metadata"), new byte[100]);
+    assertThat(run().output()).contains("cannot start: " + newest + " is no complete checkpoint");
+    assertThat(call).doesNotExist();
+  }
+
+  @Test
+  void highAvailabilityTakesOverTheStateAndNoSingleJobManagerGoesBackToIt() throws Exception {
+    start();
+    Path newest = completeCheckpoint("000001", 9);
+    ha = true;
+    assertThat(start()).contains(from(newest), " -Da=b -Dhigh-availability.type=dev.hookline.");
+    assertThat(start()).as("the standby").contains(from(newest)).endsWith(" -- --config f\n");
+    ha = false;
+    assertThat(run().output()).contains("cannot start: the job has run with high availability");
+    assertThat(call).doesNotExist();
+  }
+
+  @Test
   void anExplicitStateIsRestoredOnlyUntilTheFirstCheckpoint() throws Exception {
     start();
     completeCheckpoint("000001", 9);
@@ -242,6 +268,8 @@ class StartJobManagerTest {
       Run second = run();
       assertThat(second.exitCode()).isEqualTo(REFUSED);
       assertThat(second.output()).contains("another JobManager runs on " + state);
+      ha = true;
+      assertThat(run().exitCode()).as("a standby of a single JobManager").isEqualTo(REFUSED);
     } finally {
       first.destroyForcibly().waitFor();
     }

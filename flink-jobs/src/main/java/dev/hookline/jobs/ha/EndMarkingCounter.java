@@ -1,0 +1,54 @@
+package dev.hookline.jobs.ha;
+
+import java.util.concurrent.CompletableFuture;
+import org.apache.flink.api.common.JobStatus;
+import org.apache.flink.runtime.checkpoint.CheckpointIDCounter;
+import org.apache.flink.util.FlinkException;
+
+/**
+ * Flink's checkpoint counter, which also records that the job has ended for good. Such a job must
+ * not start again: a stop commits the rows of a savepoint, which is newer than any checkpoint.
+ */
+record EndMarkingCounter(CheckpointIDCounter flink) implements CheckpointIDCounter {
+
+  /** Stays negative if a checkpoint that was being triggered still increments it. */
+  private static final int ENDED = Integer.MIN_VALUE;
+
+  @Override
+  public void start() throws Exception {
+    flink.start();
+    if (flink.get() < 0) {
+      throw new FlinkException(
+          "cannot start: the job was cancelled, stopped or has failed for good, so ClickHouse may be"
+              + " ahead of its checkpoints. "
+              + GuardedRecovery.REMEDY);
+    }
+  }
+
+  @Override
+  public CompletableFuture<Void> shutdown(JobStatus status) {
+    if (status.isGloballyTerminalState()) {
+      try {
+        flink.setCount(ENDED);
+      } catch (Exception e) {
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+    return flink.shutdown(JobStatus.SUSPENDED);
+  }
+
+  @Override
+  public long getAndIncrement() throws Exception {
+    return flink.getAndIncrement();
+  }
+
+  @Override
+  public long get() {
+    return flink.get();
+  }
+
+  @Override
+  public void setCount(long count) throws Exception {
+    flink.setCount(count);
+  }
+}
