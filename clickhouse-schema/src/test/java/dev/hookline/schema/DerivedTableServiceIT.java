@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -274,7 +275,7 @@ class DerivedTableServiceIT {
             Optional.empty(),
             nobody,
             Optional.empty(),
-            nobody,
+            Urls.of(nobody),
             as(Password.AUDITOR),
             Optional.empty())
         .read().problems().stream().filter(warning -> warning.contains("_own")).toList();

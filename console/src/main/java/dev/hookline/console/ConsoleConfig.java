@@ -5,6 +5,7 @@ import dev.hookline.config.HostCheck;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import dev.hookline.config.Urls;
 import dev.hookline.panels.PeopleVisibility;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
  * @param people whether everyone sees logins and payloads
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
- * @param flink the JobManager's REST API
+ * @param flink the REST API of each JobManager
  * @param worker the worker's address, for its health and the Pipeline page
  */
 public record ConsoleConfig(
@@ -39,7 +40,7 @@ public record ConsoleConfig(
     @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
-    @Setting(example = "http://127.0.0.1:8082") URI flink,
+    @Setting(example = "http://127.0.0.1:8082") Urls flink,
     @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {
 
   private static final int MIN_PASSWORD_LENGTH = 16;

@@ -8,6 +8,7 @@ import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.Urls;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
@@ -179,7 +180,7 @@ class BlockedJobIT {
         Optional.empty(),
         URI.create("http://127.0.0.1:1"),
         Optional.empty(),
-        flink,
+        Urls.of(flink),
         clickHouse,
         Optional.empty());
   }

@@ -12,6 +12,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.config.Urls;
 import dev.hookline.contract.Topics;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
  *
  * @param listen address for health, metrics and the console
  * @param allowedHosts further names at which that address answers
- * @param flink the JobManager's REST API
+ * @param flink the REST API of each JobManager
  * @param rules the directory of the rules, relative to the settings file
  * @param applicationRules a second directory of rules, as {@link AlertConfig} describes
  * @param rulesInterval between two runs of the rules
@@ -50,7 +51,7 @@ public record WorkerConfig(
     ClickHouseConfig clickhouse,
     BackupConfig backup,
     ErasureConfig erasure,
-    @Setting(example = "http://127.0.0.1:8082") URI flink,
+    @Setting(example = "http://127.0.0.1:8082") Urls flink,
     @Setting("rules") Path rules,
     Optional<Path> applicationRules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration rulesInterval,

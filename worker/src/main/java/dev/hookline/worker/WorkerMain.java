@@ -29,7 +29,9 @@ public final class WorkerMain {
   private static void start(Path file) {
     WorkerConfig config = WorkerConfig.load(file, System.getenv());
     StackCredentials.of(System.getenv())
-        .ifPresent(stack -> HttpCredentials.useCertificate(config.flink(), stack));
+        .ifPresent(
+            stack ->
+                config.flink().all().forEach(url -> HttpCredentials.useCertificate(url, stack)));
     Worker worker = new Worker(config, System.getenv());
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close, "stop"));
   }

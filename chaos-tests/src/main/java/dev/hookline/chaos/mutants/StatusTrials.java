@@ -12,6 +12,7 @@ import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Health;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.Urls;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Schema;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -138,7 +139,7 @@ final class StatusTrials {
             Optional.empty(),
             stub.base(),
             Optional.empty(),
-            stub.base(),
+            Urls.of(stub.base()),
             database.client(),
             Optional.empty())
         .read(new ApplicationProgress() {});

@@ -191,7 +191,8 @@ class ReleaseRecorder {
 
   private static Path savepoint(RunningStack stack) throws IOException {
     String job = stack.flink.job().value().orElseThrow().id();
-    URI savepoints = stack.installation.flink().resolve("/jobs/" + job + "/savepoints");
+    URI savepoints =
+        stack.installation.flink().all().get(0).resolve("/jobs/" + job + "/savepoints");
     Http.Response response = Http.postJson(savepoints, "{\"formatType\":\"CANONICAL\"}", TIMEOUT);
     assertThat(response.status()).as(response.body()).isEqualTo(202);
     Path directory = stack.home.directory().resolve("flink/state/savepoints");

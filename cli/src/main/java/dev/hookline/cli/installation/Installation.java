@@ -16,6 +16,7 @@ import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.StackCredentials;
+import dev.hookline.config.Urls;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.maintenance.erasure.ErasureConfig;
@@ -43,7 +44,7 @@ import java.util.function.Consumer;
  * @param outbox the database of the outbox, if there is one
  * @param kafka the cluster
  * @param sync whether the migrations make a topic with one replica sync each record
- * @param flink the JobManager's REST API
+ * @param flink the REST API of each JobManager
  * @param clickhouse the server and its users
  * @param tables the folder with the files of the derived tables
  * @param backup where ClickHouse keeps its backups
@@ -61,7 +62,7 @@ public record Installation(
     OutboxConfig outbox,
     KafkaConfig kafka,
     @Setting("true") boolean sync,
-    @Setting(example = "http://127.0.0.1:8082") URI flink,
+    @Setting(example = "http://127.0.0.1:8082") Urls flink,
     ClickHouse clickhouse,
     @Setting("tables") Path tables,
     BackupConfig backup,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.Urls;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.github.GitHubCommitParents;
@@ -48,7 +49,12 @@ class OrganisationStatusIT {
     URI nobody = URI.create("http://127.0.0.1:1");
     Status status =
         new StatusReader(
-                Optional.empty(), nobody, Optional.empty(), nobody, writer, Optional.empty())
+                Optional.empty(),
+                nobody,
+                Optional.empty(),
+                Urls.of(nobody),
+                writer,
+                Optional.empty())
             .read();
     ClickHouseClient failing = writer.withSettings(Map.of("max_ast_elements", "1"));
 

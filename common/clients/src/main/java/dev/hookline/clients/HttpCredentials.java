@@ -1,6 +1,7 @@
 package dev.hookline.clients;
 
 import dev.hookline.config.StackCredentials;
+import dev.hookline.config.Urls;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -26,8 +27,8 @@ public final class HttpCredentials {
 
   /** Uses Flink's certificate, and sends the admin token with each later GET to the other two. */
   public static void useAll(
-      URI flink, URI admin, Optional<URI> worker, StackCredentials credentials) {
-    useCertificate(flink, credentials);
+      Urls flink, URI admin, Optional<URI> worker, StackCredentials credentials) {
+    flink.all().forEach(url -> useCertificate(url, credentials));
     String authorization = credentials.adminAuthorization();
     TOKENS.put(admin.getAuthority(), authorization);
     worker.ifPresent(address -> TOKENS.put(address.getAuthority(), authorization));

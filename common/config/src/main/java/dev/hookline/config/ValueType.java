@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Parses and validates one type of scalar setting.
@@ -27,18 +28,22 @@ record ValueType<T>(String description, String example, Function<String, T> pars
 
   /** The supported types. Only Comparable types can have a minimum or maximum. */
   static final Map<Class<?>, ValueType<?>> ALL =
-      Map.of(
-          int.class, WHOLE_NUMBER,
-          boolean.class, new ValueType<>("true or false", "", ValueType::bool),
-          double.class, new ValueType<>("a number", "", Double::valueOf),
-          String.class, new ValueType<>("text", "", text -> text),
-          Secret.class, new ValueType<>("a secret", "", Secret::new),
-          URI.class, new ValueType<>("a URL", "http://host:8123", ValueType::url),
-          InetSocketAddress.class,
-              new ValueType<>("an address and port", "127.0.0.1:8080", ValueType::address),
-          Duration.class, new ValueType<>("a duration", "500ms, 8s or 7d", Durations::parse),
-          Instant.class, new ValueType<>("a time", "2027-01-31T18:00:00Z", ValueType::time),
-          Size.class, new ValueType<>("a size", "96MiB", Size::parse));
+      Map.ofEntries(
+          Map.entry(int.class, WHOLE_NUMBER),
+          Map.entry(boolean.class, new ValueType<>("true or false", "", ValueType::bool)),
+          Map.entry(double.class, new ValueType<>("a number", "", Double::valueOf)),
+          Map.entry(String.class, new ValueType<>("text", "", text -> text)),
+          Map.entry(Secret.class, new ValueType<>("a secret", "", Secret::new)),
+          Map.entry(URI.class, new ValueType<>("a URL", "http://host:8123", ValueType::url)),
+          Map.entry(Urls.class, new ValueType<>("a URL", "http://host:8081", ValueType::urls)),
+          Map.entry(
+              InetSocketAddress.class,
+              new ValueType<>("an address and port", "127.0.0.1:8080", ValueType::address)),
+          Map.entry(
+              Duration.class, new ValueType<>("a duration", "500ms, 8s or 7d", Durations::parse)),
+          Map.entry(
+              Instant.class, new ValueType<>("a time", "2027-01-31T18:00:00Z", ValueType::time)),
+          Map.entry(Size.class, new ValueType<>("a size", "96MiB", Size::parse)));
 
   /** Creates the type for an enum, whose constants are written in lower case. */
   static <T> ValueType<T> ofEnum(Class<T> type) {
@@ -136,6 +141,10 @@ record ValueType<T>(String description, String example, Function<String, T> pars
       throw new IllegalArgumentException("no host");
     }
     return url;
+  }
+
+  private static Urls urls(String text) {
+    return new Urls(Stream.of(text.split(",", -1)).map(one -> url(one.strip())).toList());
   }
 
   private static InetSocketAddress address(String text) {

@@ -8,6 +8,7 @@ import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.net.URI;
@@ -217,7 +218,7 @@ class ContinuousAuditIT extends AuditedLog {
     URI down = URI.create("http://127.0.0.1:1");
     ClickHouseClient reader = connections(STACK.clickHouse().httpUrl()).clickHouse();
     return new StatusReader(
-            Optional.empty(), down, Optional.empty(), down, reader, Optional.empty())
+            Optional.empty(), down, Optional.empty(), Urls.of(down), reader, Optional.empty())
         .read();
   }
 }

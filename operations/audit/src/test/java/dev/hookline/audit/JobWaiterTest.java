@@ -86,14 +86,6 @@ class JobWaiterTest {
   }
 
   @Test
-  void checkpointsAreCountedAcrossAJobManagerRestart() throws Exception {
-    job.offsetAt(0, 100);
-    job.checkpointsAt(0, 70).checkpointsAt(5, 71).checkpointsAt(10, 0).checkpointsAt(15, 1);
-    assertThat(waiter.await(OFFSETS, TIMEOUT)).isTrue();
-    assertThat(time.seconds()).isBetween(15L, 18L);
-  }
-
-  @Test
   void rowsThatAreStillComingAreWaitedFor() throws Exception {
     job.offsetAt(0, 100);
     job.checkpointsAt(0, 1).checkpointsAt(1, 3);

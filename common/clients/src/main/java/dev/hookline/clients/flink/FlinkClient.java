@@ -1,9 +1,9 @@
 package dev.hookline.clients.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.clients.Http;
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.clients.flink.SavepointOutcome.State;
+import dev.hookline.config.Urls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). The cluster
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-  private static final int MAX_ERROR_LENGTH = 300;
 
   /**
    * Maximum length of a failure's cause. The sink's error about a block ends with instructions,
@@ -37,25 +35,27 @@ public final class FlinkClient {
   private static final int MAX_METRICS_PER_REQUEST = 25;
 
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final URI base;
-  private final Duration timeout;
+  private final JobManagers jobManagers;
 
   /**
-   * Creates a client of the JobManager's REST API.
+   * Creates a client of the leader and any standby JobManagers.
    *
-   * @param base such as {@code http://127.0.0.1:8082}
+   * @param urls such as {@code http://127.0.0.1:8082}
    * @param timeout of each request
    */
-  public FlinkClient(URI base, Duration timeout) {
-    this.base = base;
-    this.timeout = timeout;
+  public FlinkClient(Urls urls, Duration timeout) {
+    this.jobManagers = new JobManagers(urls, timeout);
   }
 
   /** Creates a client with a timeout of 10 s for each request. */
-  public FlinkClient(URI base) {
-    this(base, DEFAULT_TIMEOUT);
+  public FlinkClient(Urls urls) {
+    this(urls, DEFAULT_TIMEOUT);
+  }
+
+  /** Creates such a client of one JobManager. */
+  public FlinkClient(URI url) {
+    this(Urls.of(url));
   }
 
   /**
@@ -76,6 +76,13 @@ public final class FlinkClient {
    * @param restored whether the job has restored a checkpoint or a savepoint
    */
   public record Checkpoints(long completed, Map<Long, String> statuses, boolean restored) {}
+
+  /**
+   * The number of completed checkpoints since a leader submitted the job.
+   *
+   * @param submittedAt identifies that submission: its time in ms, by the leader's clock
+   */
+  public record CheckpointCount(long submittedAt, long completed) {}
 
   /**
    * A completed checkpoint.
@@ -124,21 +131,31 @@ public final class FlinkClient {
     }
   }
 
+  /** Returns the address of a JobManager that reaches the leader, or else any address. */
+  public URI respondingUrl() {
+    return jobManagers.responding();
+  }
+
   /** Returns the job, in any state. */
   public FlinkResult<Job> job() {
     return attempt(this::newestJob);
   }
 
-  private Job newestJob() throws IOException {
-    JsonNode newest = JSON.nullNode();
+  private JsonNode newestOverview() throws IOException {
+    JsonNode newest = NullNode.getInstance();
     for (JsonNode job : get("/jobs/overview").path("jobs")) {
       if (job.path("start-time").asLong() >= newest.path("start-time").asLong()) {
         newest = job;
       }
     }
     if (newest.isNull()) {
-      throw new IOException("Flink at " + base + " has no job yet");
+      throw new IOException("Flink at " + jobManagers.urls() + " has no job yet");
     }
+    return newest;
+  }
+
+  private Job newestJob() throws IOException {
+    JsonNode newest = newestOverview();
     String state = newest.path("state").asText();
     int tasks = newest.at("/tasks/total").asInt();
     boolean allTasksRunning = tasks > 0 && newest.at("/tasks/running").asInt() == tasks;
@@ -177,6 +194,17 @@ public final class FlinkClient {
           }
           boolean restored = response.path("latest").hasNonNull("restored");
           return new Checkpoints(response.at("/counts/completed").asLong(), statuses, restored);
+        });
+  }
+
+  /** Returns how many checkpoints have completed under the leader. */
+  public FlinkResult<CheckpointCount> checkpointCount() {
+    return attempt(
+        () -> {
+          JsonNode job = newestOverview();
+          JsonNode response = get("/jobs/" + job.path("jid").asText() + "/checkpoints");
+          return new CheckpointCount(
+              job.path("start-time").asLong(), response.at("/counts/completed").asLong());
         });
   }
 
@@ -317,22 +345,12 @@ public final class FlinkClient {
     return attempt(
         () -> {
           JsonNode entry = get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0");
-          String cause = rootCause(required(entry.path("stacktrace"), "failure").asText());
+          String cause =
+              ErrorText.rootCause(required(entry.path("stacktrace"), "failure").asText());
           return new Failure(
               Instant.ofEpochMilli(entry.path("timestamp").asLong()),
-              truncate(cause, MAX_FAILURE_LENGTH));
+              ErrorText.truncate(cause, MAX_FAILURE_LENGTH));
         });
-  }
-
-  /** Returns the root cause of a stack trace. The outer exceptions only say that a task failed. */
-  private static String rootCause(String stackTrace) {
-    String cause = "";
-    for (String line : stackTrace.split("\\R", -1)) {
-      if (cause.isEmpty() || line.startsWith("Caused by: ")) {
-        cause = line.replace("Caused by: ", "").strip();
-      }
-    }
-    return cause;
   }
 
   /**
@@ -341,7 +359,8 @@ public final class FlinkClient {
    * @param timeout how long the savepoint may take
    */
   public SavepointOutcome stopWithSavepoint(Duration timeout) {
-    FlinkResult<JsonNode> trigger = attempt(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
+    FlinkResult<JsonNode> trigger =
+        attempt(() -> jobManagers.post(jobPath() + "/stop", "{\"drain\": false}"));
     if (trigger.value().isEmpty()) {
       return new SavepointOutcome(State.UNKNOWN, trigger.reason());
     }
@@ -371,26 +390,6 @@ public final class FlinkClient {
   }
 
   private JsonNode get(String path) throws IOException {
-    return send(path, null);
-  }
-
-  private JsonNode send(String path, @Nullable String json) throws IOException {
-    URI uri = URI.create(base + path);
-    Http.Response response;
-    try {
-      response = json == null ? Http.get(uri, timeout) : Http.postJson(uri, json, timeout);
-    } catch (IOException e) {
-      throw new IOException("Flink at " + base + " does not respond: " + e.getMessage(), e);
-    }
-    if (response.status() / 100 != 2) {
-      throw new IOException(
-          "Flink responded with %d to %s: %s"
-              .formatted(response.status(), uri, truncate(response.body(), MAX_ERROR_LENGTH)));
-    }
-    return JSON.readTree(response.body());
-  }
-
-  private static String truncate(String text, int maxLength) {
-    return text.length() > maxLength ? text.substring(0, maxLength) + "…" : text;
+    return jobManagers.get(path);
   }
 }

@@ -107,8 +107,7 @@ public final class CatchUp {
     waitingFor = "checkpoints of the job";
     long completed = job.completedCheckpoints();
     if (lastCompleted >= 0) {
-      // A lower count comes from a new JobManager.
-      long added = completed < lastCompleted ? completed : completed - lastCompleted;
+      long added = completed - lastCompleted;
       if (checkpoints == 0 && added > 0) {
         firstCheckpointNanos = sleeper.nanoTime();
       }

@@ -11,11 +11,12 @@ public interface JobProgress {
   /** Returns the offset of the next record to read, for each partition that has a commit. */
   Map<Integer, Long> committedOffsets() throws IOException;
 
-  /** Returns the number of completed checkpoints. A new JobManager counts from 0. */
+  /** Returns a number that grows by one with a completed checkpoint, and never falls. */
   long completedCheckpoints() throws IOException;
 
   /** Reads the progress from the servers. */
   static JobProgress of(WebhookLog log, FlinkClient flink) {
+    CheckpointTally tally = new CheckpointTally();
     return new JobProgress() {
       @Override
       public Map<Integer, Long> committedOffsets() {
@@ -24,7 +25,7 @@ public interface JobProgress {
 
       @Override
       public long completedCheckpoints() throws IOException {
-        return flink.checkpoints().orElseThrow().completed();
+        return tally.add(flink.checkpointCount().orElseThrow());
       }
     };
   }

@@ -7,6 +7,7 @@ import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.config.Urls;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +28,7 @@ public final class StatusReader {
   private final Optional<URI> gateway;
   private final URI admin;
   private final Optional<KafkaConfig> kafka;
-  private final URI flink;
+  private final Urls flink;
   private final ClickHouseClient clickHouse;
   private final Optional<URI> worker;
 
@@ -38,7 +39,7 @@ public final class StatusReader {
    * @param admin the gateway's admin port
    * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
    *     the console needs no credentials for Kafka
-   * @param flink the JobManager's REST API
+   * @param flink the REST API of each JobManager
    * @param clickHouse preferably the auditor's client, because the analyst's queries may wait in a
    *     queue
    * @param worker empty if none runs
@@ -47,7 +48,7 @@ public final class StatusReader {
       Optional<URI> gateway,
       URI admin,
       Optional<KafkaConfig> kafka,
-      URI flink,
+      Urls flink,
       ClickHouseClient clickHouse,
       Optional<URI> worker) {
     this.gateway = gateway;
@@ -86,7 +87,7 @@ public final class StatusReader {
   }
 
   private void readJob(FlinkClient client, Status status) {
-    Health health = Health.ofHttp(flink, "/overview");
+    Health health = Health.ofHttp(client.respondingUrl(), "/overview");
     status.set(Component.FLINK, health);
     if (!health.isUp()) {
       status.set(

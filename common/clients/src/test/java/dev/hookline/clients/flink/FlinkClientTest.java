@@ -1,10 +1,14 @@
 package dev.hookline.clients.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.hookline.clients.flink.SavepointOutcome.State;
+import dev.hookline.config.Urls;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -176,6 +180,34 @@ class FlinkClientTest {
     assertThat(client.checkpoints().reason()).contains("404", CHECKPOINTS);
     FlinkClient unreachable = new FlinkClient(URI.create("http://127.0.0.1:1"));
     assertThat(unreachable.job().reason()).contains("http://127.0.0.1:1 does not respond");
+  }
+
+  @Test
+  void aJobManagerThatIsDownOrKnowsNoLeaderIsPassedOver() throws IOException {
+    try (StubServer cutOff = new StubServer().failNext(OVERVIEW, Integer.MAX_VALUE)) {
+      URI down = URI.create("http://127.0.0.1:1");
+      FlinkClient all = new FlinkClient(Urls.of(down, cutOff.base(), server.base()));
+      assertThat(all.job()).isEqualTo(client.job());
+      assertThat(new FlinkClient(Urls.of(down, cutOff.base())).job().reason())
+          .contains(down + " does not respond", cutOff.base() + OVERVIEW);
+    }
+  }
+
+  @Test
+  void aSilentJobManagerIsNotWaitedForAndGetsNoStop() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Urls urls = Urls.of(URI.create("http://127.0.0.1:" + silent.getLocalPort()), server.base());
+      client = new FlinkClient(urls, Duration.ofHours(1));
+      String end = "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"location\":\"file:/s\"}}";
+      SavepointOutcome outcome = assertTimeoutPreemptively(TIMEOUT, () -> stopped(TIMEOUT, end));
+      assertThat(outcome.state()).isEqualTo(State.STOPPED);
+    }
+  }
+
+  @Test
+  void aCountOfCheckpointsNamesItsSubmission() {
+    server.stub(CHECKPOINTS, "{\"counts\":{\"completed\":7}}");
+    assertThat(client.checkpointCount().value()).hasValue(new FlinkClient.CheckpointCount(2, 7));
   }
 
   private SavepointOutcome stopped(Duration timeout, String end) {

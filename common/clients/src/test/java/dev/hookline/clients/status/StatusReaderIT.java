@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class StatusReaderIT {
               Optional.empty(),
               NOWHERE,
               Optional.empty(),
-              flink.base(),
+              Urls.of(flink.base()),
               withOneEvent(server),
               Optional.empty());
       assertThat(reader.read().problems().toString())

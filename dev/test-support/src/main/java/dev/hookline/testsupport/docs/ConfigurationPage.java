@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Setting;
 import dev.hookline.config.Size;
+import dev.hookline.config.Urls;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -75,7 +76,7 @@ public final class ConfigurationPage {
   }
 
   private static boolean isSection(Type type) {
-    return type instanceof Class<?> raw && raw.isRecord() && raw != Size.class;
+    return type instanceof Class<?> raw && raw.isRecord() && raw != Urls.class && raw != Size.class;
   }
 
   private static String defaultOf(RecordComponent component) {
