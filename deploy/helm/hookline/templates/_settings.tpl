@@ -124,7 +124,7 @@ listen: 0.0.0.0:8083
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
 readToken: "${HOOKLINE_READ_TOKEN:-}"
 metricsToken: "${HOOKLINE_METRICS_TOKEN:-}"
-admin: http://{{ .Release.Name }}-admin:8081
+admin: http://{{ .Release.Name }}-gateway-pods:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084
 {{ include "hookline.clickhouse" . }}
@@ -134,7 +134,7 @@ worker: http://{{ .Release.Name }}-worker:8084
 
 {{- define "hookline.installation" -}}
 gateway: http://{{ .Release.Name }}-gateway:8080
-admin: http://{{ .Release.Name }}-admin:8081
+admin: http://{{ .Release.Name }}-gateway-pods:8081
 flink: http://{{ .Release.Name }}-jobmanager:8081
 worker: http://{{ .Release.Name }}-worker:8084
 gatewayConfig: gateway.yaml

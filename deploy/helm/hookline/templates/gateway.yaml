@@ -71,7 +71,7 @@ spec:
   ports:
     - {name: webhooks, port: 8080, targetPort: webhooks}
 ---
-# Health and metrics, without authentication. The console also reads why a gateway is not ready.
+# Health and metrics, without authentication.
 apiVersion: v1
 kind: Service
 metadata:
@@ -79,6 +79,19 @@ metadata:
 spec:
   publishNotReadyAddresses: true
   sessionAffinity: ClientIP
+  selector:
+    {{- include "hookline.selector" $this | nindent 4 }}
+  ports:
+    - {name: admin, port: 8081, targetPort: admin}
+---
+# One address for each gateway, ready or not, so that the status can ask them all.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "hookline.metadata" (list $ "gateway-pods") | nindent 2 }}
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
   selector:
     {{- include "hookline.selector" $this | nindent 4 }}
   ports:

@@ -273,7 +273,7 @@ class DerivedTableServiceIT {
     URI nobody = URI.create("http://127.0.0.1:1");
     return new StatusReader(
             Optional.empty(),
-            nobody,
+            Urls.of(nobody),
             Optional.empty(),
             Urls.of(nobody),
             as(Password.AUDITOR),

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * @param signOn the proxy that signs users on
  * @param people whether everyone sees logins and payloads
  * @param clickhouse the server, which is read as the analyst
- * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
+ * @param admin where the gateways answer {@code /readyz} and {@code /metrics}
  * @param flink the REST API of each JobManager
  * @param worker the worker's address, for its health and the Pipeline page
  */
@@ -39,7 +39,7 @@ public record ConsoleConfig(
     Optional<SignOnConfig> signOn,
     @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
-    @Setting(example = "http://127.0.0.1:8081") URI admin,
+    @Setting(example = "http://127.0.0.1:8081") Urls admin,
     @Setting(example = "http://127.0.0.1:8082") Urls flink,
     @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {
 

@@ -45,7 +45,7 @@ public final class ConsoleServer implements AutoCloseable {
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config, List<ConsolePlugin> plugins) {
     clickhouse = config.clickhouse().auditor();
-    configured = new ConfiguredSourceReader(config.admin());
+    configured = new ConfiguredSourceReader(config.admin().all().get(0));
 
     server =
         HttpServers.create(

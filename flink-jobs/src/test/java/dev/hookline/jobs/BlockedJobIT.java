@@ -178,7 +178,7 @@ class BlockedJobIT {
   private StatusReader reader(URI flink) {
     return new StatusReader(
         Optional.empty(),
-        URI.create("http://127.0.0.1:1"),
+        Urls.of(URI.create("http://127.0.0.1:1")),
         Optional.empty(),
         Urls.of(flink),
         clickHouse,

@@ -137,7 +137,7 @@ final class StatusTrials {
         "{\"latest\": {\"completed\": {\"latest_ack_timestamp\": %d}}}".formatted(checkpoint));
     return new StatusReader(
             Optional.empty(),
-            stub.base(),
+            Urls.of(stub.base()),
             Optional.empty(),
             Urls.of(stub.base()),
             database.client(),

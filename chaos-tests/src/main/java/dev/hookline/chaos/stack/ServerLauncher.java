@@ -96,7 +96,7 @@ final class ServerLauncher {
             port,
             clickHouse.httpUrl(),
             clickHouse.analystPassword(),
-            adminUrls.get(0),
+            String.join(",", adminUrls),
             flinkUrl,
             workerUrl);
     return start(Program.CONSOLE, name, yaml, port, port);

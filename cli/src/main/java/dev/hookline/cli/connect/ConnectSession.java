@@ -198,13 +198,13 @@ public final class ConnectSession implements AutoCloseable {
     if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofMillis(250), () -> hasSecrets(names))) {
       throw HooklineException.error(
           "the secret is stored, but the gateway has not loaded it: "
-              + get(installation.admin(), "/settings").path("rejected").asText("")
+              + get(installation.firstAdmin(), "/settings").path("rejected").asText("")
               + "; run 'hookline status', or 'hookline down' and this command again");
     }
   }
 
   private boolean hasSecrets(List<String> names) {
-    return get(installation.admin(), "/settings")
+    return get(installation.firstAdmin(), "/settings")
         .path("secrets")
         .valueStream()
         .filter(secret -> secret.path("org").asText().equals(key.org()))

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
  * hookline up} writes.
  *
  * @param gateway where webhooks are sent
- * @param admin where the gateway responds to {@code /readyz}
+ * @param admin where the gateways respond to {@code /readyz}
  * @param outbox the database of the outbox, if there is one
  * @param kafka the cluster
  * @param sync whether the migrations make a topic with one replica sync each record
@@ -58,7 +58,7 @@ import java.util.function.Consumer;
  */
 public record Installation(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
-    @Setting(example = "http://127.0.0.1:8081") URI admin,
+    @Setting(example = "http://127.0.0.1:8081") Urls admin,
     OutboxConfig outbox,
     KafkaConfig kafka,
     @Setting("true") boolean sync,
@@ -138,6 +138,11 @@ public record Installation(
         .auditorPassword
         .map(password -> client(ClickHouseConfig.AUDITOR, password))
         .orElseGet(this::analyst);
+  }
+
+  /** Returns the admin port of the first gateway, for what all gateways have in common. */
+  public URI firstAdmin() {
+    return admin.all().get(0);
   }
 
   /** Returns the address of each component that has one. */

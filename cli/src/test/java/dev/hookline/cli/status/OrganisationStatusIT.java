@@ -50,7 +50,7 @@ class OrganisationStatusIT {
     Status status =
         new StatusReader(
                 Optional.empty(),
-                nobody,
+                Urls.of(nobody),
                 Optional.empty(),
                 Urls.of(nobody),
                 writer,

@@ -25,12 +25,12 @@ public final class HttpCredentials {
 
   private HttpCredentials() {}
 
-  /** Uses Flink's certificate, and sends the admin token with each later GET to the other two. */
+  /** Uses Flink's certificate, and sends the admin token with each later GET to the others. */
   public static void useAll(
-      Urls flink, URI admin, Optional<URI> worker, StackCredentials credentials) {
+      Urls flink, Urls admins, Optional<URI> worker, StackCredentials credentials) {
     flink.all().forEach(url -> useCertificate(url, credentials));
     String authorization = credentials.adminAuthorization();
-    TOKENS.put(admin.getAuthority(), authorization);
+    admins.all().forEach(address -> TOKENS.put(address.getAuthority(), authorization));
     worker.ifPresent(address -> TOKENS.put(address.getAuthority(), authorization));
   }
 

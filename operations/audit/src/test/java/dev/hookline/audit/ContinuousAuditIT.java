@@ -218,7 +218,12 @@ class ContinuousAuditIT extends AuditedLog {
     URI down = URI.create("http://127.0.0.1:1");
     ClickHouseClient reader = connections(STACK.clickHouse().httpUrl()).clickHouse();
     return new StatusReader(
-            Optional.empty(), down, Optional.empty(), Urls.of(down), reader, Optional.empty())
+            Optional.empty(),
+            Urls.of(down),
+            Optional.empty(),
+            Urls.of(down),
+            reader,
+            Optional.empty())
         .read();
   }
 }

@@ -13,6 +13,7 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,7 +67,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     return new Completeness(Level.BAD, title, reason, null);
   }
 
-  private static Completeness warning(String title, String reason) {
+  static Completeness warning(String title, String reason) {
     return new Completeness(Level.WARNING, title, reason, null);
   }
 
@@ -144,6 +145,11 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
+    Optional<Completeness> concern =
+        status.concerns.stream().max(Comparator.comparing(Completeness::level));
+    if (concern.isPresent() && concern.get().level() == Level.BAD) {
+      return concern.get();
+    }
     Optional<String> failure = status.application.failureReason(org);
     if (failure.isPresent()) {
       return bad("Some metrics are stale", failure.get());
@@ -155,6 +161,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     return lagReason(status)
         .or(() -> status.application.lagReason(org, worker.state() == Health.State.DOWN))
         .map(reason -> warning("Data is behind", reason))
+        .or(() -> concern)
         .orElseGet(() -> byAudit(status, org));
   }
 

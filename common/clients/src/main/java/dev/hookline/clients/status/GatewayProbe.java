@@ -1,100 +1,179 @@
 package dev.hookline.clients.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the gateway's responses since its start, its settings, and its view of Kafka, Redis and the
- * outbox.
+ * Reports the gateways' responses since their start, their settings, and their view of Kafka, Redis
+ * and the outbox. The components show whether any gateway is ready, and each other gateway that is
+ * not ready is a concern of its own.
  */
 final class GatewayProbe {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String RESPONSES = "hookline_gateway_responses_seconds_count{outcome=";
 
-  private final Optional<URI> gateway;
-  private final URI admin;
+  private final Optional<URI> port;
+  private final List<GatewayReading> gateways;
   private final Optional<String> expectedTopic;
 
-  GatewayProbe(Optional<URI> gateway, URI admin, Optional<String> expectedTopic) {
-    this.gateway = gateway;
-    this.admin = admin;
+  /**
+   * Creates a probe.
+   *
+   * @param port the port for webhooks; if empty, only the admin ports count
+   * @param gateways at least one
+   */
+  GatewayProbe(Optional<URI> port, List<GatewayReading> gateways, Optional<String> expectedTopic) {
+    this.port = port;
+    this.gateways = gateways;
     this.expectedTopic = expectedTopic;
   }
 
   void readInto(Status status) {
-    Health ready = Health.ofHttp(admin, "/readyz");
-    status.set(Component.ADMIN, ready);
+    Health best =
+        gateways.stream()
+            .map(GatewayReading::ready)
+            .min(Comparator.comparing(Health::state))
+            .orElseThrow();
+    status.set(Component.ADMIN, best);
     // Any response, such as 404, shows that the port is open.
-    Health port = gateway.map(address -> Health.ofHttp(address, "/")).orElse(ready);
-    status.set(Component.GATEWAY, port.responds() ? Health.UP : port);
-    if (!ready.responds()) {
-      return;
+    Health open = port.map(address -> Health.ofHttp(address, "/")).orElse(best);
+    status.set(Component.GATEWAY, open.responds() ? Health.UP : open);
+    for (GatewayReading gateway : gateways) {
+      if (best.isUp() && !gateway.ready().isUp()) {
+        status.addConcern(notReady(gateway));
+      } else if (!gateway.metrics().isEmpty()) {
+        readStores(gateway, status);
+      }
+      readCounts(gateway, status);
+      readSettings(gateway, status);
     }
-    try {
-      String metrics = Health.get(admin, "/metrics").body();
-      status.set(Figure.ACCEPTED, sum(metrics, RESPONSES + "\"accepted\""));
-      status.set(Figure.DUPLICATES, sum(metrics, RESPONSES + "\"duplicate\""));
-      status.set(Figure.REFUSED, sum(metrics, "hookline_gateway_refusals_total{"));
-      readStores(metrics, ready, status);
-      readSettings(JSON.readTree(Health.get(admin, "/settings").body()), status);
-    } catch (IOException e) {
-      status.warnings.add("cannot read the gateway's metrics and settings: " + e.getMessage());
+    mergeSettings().ifPresent(settings -> status.gatewaySettings = settings);
+  }
+
+  private String name(GatewayReading gateway) {
+    return gateways.size() == 1 ? "the gateway" : "the gateway at " + gateway.address();
+  }
+
+  /**
+   * Each listed URL needs a ready gateway. A further address of its host name is only a warning,
+   * because addresses come and go during a rolling update.
+   */
+  private Completeness notReady(GatewayReading gateway) {
+    String title = "A gateway is not receiving";
+    String reason =
+        "The gateway at %s is %s: %s. Deliveries that are sent to it fail, so check it and the load balancer."
+            .formatted(
+                gateway.address(), gateway.ready().state().label(), gateway.ready().problem());
+    boolean hasReadyPeer =
+        gateways.stream()
+            .anyMatch(peer -> peer.listed().equals(gateway.listed()) && peer.ready().isUp());
+    return hasReadyPeer ? Completeness.warning(title, reason) : Completeness.bad(title, reason);
+  }
+
+  private static void readCounts(GatewayReading gateway, Status status) {
+    if (!gateway.metrics().isEmpty()) {
+      add(status, Figure.ACCEPTED, gateway.sum(RESPONSES + "\"accepted\""));
+      add(status, Figure.DUPLICATES, gateway.sum(RESPONSES + "\"duplicate\""));
+      add(status, Figure.REFUSED, gateway.sum("hookline_gateway_refusals_total{"));
     }
   }
 
-  /** Adds up the series of a metric whose name and labels start with the prefix. */
-  private static long sum(String metrics, String prefix) {
-    return metrics
-        .lines()
-        .filter(line -> line.startsWith(prefix))
-        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .sum();
+  private static void add(Status status, Figure figure, long count) {
+    status.figures().merge(figure, (double) count, Double::sum);
   }
 
   /** Reads the health of each store. With an outbox, a gateway is ready even if Kafka is down. */
-  private static void readStores(String metrics, Health ready, Status status) {
-    status.set(
+  private void readStores(GatewayReading gateway, Status status) {
+    String unreachable = name(gateway) + " cannot reach it";
+    Health byReadiness =
+        gateway.ready().isUp()
+            ? Health.UP
+            : Health.unknown(name(gateway) + " cannot publish to it");
+    keepWorst(
+        status,
         Component.KAFKA,
-        ready.isUp() ? Health.UP : Health.unknown("the gateway cannot publish to it"));
-    String unreachable = "the gateway cannot reach it";
-    gauge(metrics, "_reachable{store=\"kafka\"}", unreachable)
-        .ifPresent(health -> status.set(Component.KAFKA, health));
-    gauge(metrics, "_reachable{store=\"outbox\"}", unreachable)
-        .ifPresent(health -> status.set(Component.OUTBOX, health));
-    gauge(metrics, "\nhookline_gateway_last_claim_succeeded", unreachable + ", but nothing is lost")
-        .ifPresent(health -> status.set(Component.REDIS, health));
+        gateway.gauge("_reachable{store=\"kafka\"}", unreachable).orElse(byReadiness));
+    gateway
+        .gauge("_reachable{store=\"outbox\"}", unreachable)
+        .ifPresent(health -> keepWorst(status, Component.OUTBOX, health));
+    gateway
+        .gauge("\nhookline_gateway_last_claim_succeeded", unreachable + ", but nothing is lost")
+        .ifPresent(health -> keepWorst(status, Component.REDIS, health));
   }
 
-  /** Converts a gauge to up or unknown: a timeout also gives 0. Returns empty if it is absent. */
-  private static Optional<Health> gauge(String metrics, String name, String problem) {
-    if (metrics.contains(name + " 1")) {
-      return Optional.of(Health.UP);
+  private static void keepWorst(Status status, Component store, Health health) {
+    status.components().merge(store, health, (earlier, next) -> earlier.isUp() ? next : earlier);
+  }
+
+  private void readSettings(GatewayReading gateway, Status status) {
+    String name = name(gateway);
+    if (gateway.error().isPresent()) {
+      status.addConcern(
+          Completeness.warning(
+              "Status unknown",
+              "It is unknown whether %s refuses deliveries, because its metrics and settings cannot be read: %s."
+                  .formatted(name, gateway.error().get())));
     }
-    return metrics.contains(name + " 0") ? Optional.of(Health.unknown(problem)) : Optional.empty();
-  }
-
-  private void readSettings(JsonNode settings, Status status) {
-    status.gatewaySettings = settings;
+    JsonNode settings = gateway.settings();
     String topic = settings.path("topic").asText();
     // An error response, such as for a wrong token, names no topic.
     if (!topic.isEmpty() && expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
       status.addFault(
           Completeness.bad(
               "The gateway writes to another topic",
-              "The gateway writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
-                  .formatted(topic, expectedTopic.get())));
+              "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
+                  .formatted(gateway.address(), topic, expectedTopic.get())));
     }
     if (settings.hasNonNull("rejected")) {
       status.warnings.add(
-          "the gateway rejects its new settings and keeps those of %s: %s"
-              .formatted(settings.path("loaded_at").asText(), settings.get("rejected").asText()));
+          "%s rejects its new settings and keeps those of %s: %s"
+              .formatted(
+                  name, settings.path("loaded_at").asText(), settings.get("rejected").asText()));
     }
     for (JsonNode section : settings.path("needs_restart")) {
-      status.warnings.add("restart the gateway to apply the change of '" + section.asText() + "'");
+      status.warnings.add(
+          "restart %s to apply the change of '%s'".formatted(name, section.asText()));
     }
+  }
+
+  /**
+   * Returns the settings of one gateway, preferably of one that rejects its file, with the refusals
+   * of all.
+   */
+  private Optional<JsonNode> mergeSettings() {
+    List<JsonNode> all =
+        gateways.stream().map(GatewayReading::settings).filter(JsonNode::isObject).toList();
+    Map<List<JsonNode>, ObjectNode> refusals = new LinkedHashMap<>();
+    for (JsonNode settings : all) {
+      for (JsonNode entry : settings.path("refusals")) {
+        List<JsonNode> key = List.of(entry.path("org"), entry.path("source"), entry.path("reason"));
+        refusals.merge(key, entry.deepCopy(), GatewayProbe::addRefusals);
+      }
+    }
+    Optional<JsonNode> shown =
+        all.stream().max(Comparator.comparing(settings -> settings.hasNonNull("rejected")));
+    return shown.map(
+        settings -> {
+          ObjectNode merged = settings.deepCopy();
+          refusals.values().forEach(merged.putArray("refusals")::add);
+          return merged;
+        });
+  }
+
+  private static ObjectNode addRefusals(ObjectNode total, ObjectNode entry) {
+    for (String count : List.of("count", "consecutive_401s")) {
+      total.put(count, total.path(count).asLong() + entry.path(count).asLong());
+    }
+    Instant last = Instant.parse(entry.path("last").asText());
+    return last.isAfter(Instant.parse(total.path("last").asText()))
+        ? total.put("last", last.toString())
+        : total;
   }
 }

@@ -21,6 +21,7 @@ public final class Status {
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
   final List<String> warnings = new ArrayList<>();
   final List<Completeness> faults = new ArrayList<>();
+  final List<Completeness> concerns = new ArrayList<>();
   final List<String> refusalWarnings = new ArrayList<>();
   ApplicationProgress.Snapshot application = ApplicationProgress.Snapshot.NONE;
   Map<String, Double> applicationFigures = Map.of();
@@ -54,6 +55,12 @@ public final class Status {
   void addFault(Completeness fault) {
     faults.add(fault);
     warnings.add(fault.reason());
+  }
+
+  /** Adds a reason why the status is not good, which ranks below missing data and outages. */
+  void addConcern(Completeness concern) {
+    concerns.add(concern);
+    warnings.add(concern.reason());
   }
 
   /** Adds a problem that no component can report. */
@@ -111,7 +118,7 @@ public final class Status {
     return application;
   }
 
-  /** Returns the gateway's {@code /settings}, or a missing node. */
+  /** Returns one gateway's {@code /settings} with the refusals of all, or a missing node. */
   public JsonNode gatewaySettings() {
     return gatewaySettings;
   }

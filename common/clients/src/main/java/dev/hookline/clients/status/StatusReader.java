@@ -26,7 +26,7 @@ public final class StatusReader {
   private static final String DROPPED = "dedup_dropped_total";
 
   private final Optional<URI> gateway;
-  private final URI admin;
+  private final Urls admins;
   private final Optional<KafkaConfig> kafka;
   private final Urls flink;
   private final ClickHouseClient clickHouse;
@@ -35,8 +35,8 @@ public final class StatusReader {
   /**
    * Creates a reader, without connecting to any server.
    *
-   * @param gateway the port for webhooks; if empty, only the admin port is checked
-   * @param admin the gateway's admin port
+   * @param gateway the port for webhooks; if empty, only the admin ports are checked
+   * @param admins the gateways' admin ports; each address of a host name is asked
    * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
    *     the console needs no credentials for Kafka
    * @param flink the REST API of each JobManager
@@ -46,13 +46,13 @@ public final class StatusReader {
    */
   public StatusReader(
       Optional<URI> gateway,
-      URI admin,
+      Urls admins,
       Optional<KafkaConfig> kafka,
       Urls flink,
       ClickHouseClient clickHouse,
       Optional<URI> worker) {
     this.gateway = gateway;
-    this.admin = admin;
+    this.admins = admins;
     this.kafka = kafka;
     this.flink = flink;
     this.clickHouse = clickHouse;
@@ -70,7 +70,8 @@ public final class StatusReader {
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // The job comes first and its sinks last: Flink fetches their metrics in between.
     readJob(client, status);
-    new GatewayProbe(gateway, admin, kafka.map(KafkaConfig::topic)).readInto(status);
+    List<GatewayReading> gateways = GatewayReader.readAll(admins.all());
+    new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).readInto(status);
     new ClickHouseProbe(clickHouse, application).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
     // Like the topic, these are checked only for the command: the web page reads too often.

@@ -36,7 +36,7 @@ class StatusReaderIT {
       StatusReader reader =
           new StatusReader(
               Optional.empty(),
-              NOWHERE,
+              Urls.of(NOWHERE),
               Optional.empty(),
               Urls.of(flink.base()),
               withOneEvent(server),

@@ -142,7 +142,8 @@ public final class CatalogCommand {
     Installation installation = installationOption.load(context);
     ClickHouseClient analyst = installation.analyst();
     KnownNames names = new KnownNames(analyst);
-    Map<String, Set<String>> configured = new ConfiguredSourceReader(installation.admin()).read();
+    Map<String, Set<String>> configured =
+        new ConfiguredSourceReader(installation.firstAdmin()).read();
     Set<String> known = new TreeSet<>(names.organisations());
     // As on the page, the default is an organisation with events, or else a configured
     // organisation.

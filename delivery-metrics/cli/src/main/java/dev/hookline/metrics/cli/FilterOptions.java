@@ -89,7 +89,7 @@ final class FilterOptions {
 
   private static void validateOrg(String org, Set<String> withEvents, Installation installation) {
     if (!withEvents.contains(org)
-        && new ConfiguredSourceReader(installation.admin()).read().containsKey(org)) {
+        && new ConfiguredSourceReader(installation.firstAdmin()).read().containsKey(org)) {
       throw HooklineException.error(
           "no event of '%s' has arrived yet; 'hookline catalog suggest --org %s'"
                   .formatted(org, org)

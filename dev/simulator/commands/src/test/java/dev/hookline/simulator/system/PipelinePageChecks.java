@@ -65,7 +65,7 @@ abstract class PipelinePageChecks {
         .untilAsserted(
             () ->
                 assertThat(
-                        metrics(installation.admin())
+                        metrics(installation.firstAdmin())
                             + metrics(installation.console().orElseThrow()))
                     .contains(names));
   }

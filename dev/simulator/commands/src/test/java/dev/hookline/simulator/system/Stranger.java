@@ -86,7 +86,7 @@ final class Stranger {
   }
 
   private void assertRefuses(String process, int port) throws Exception {
-    switch (port == installation.admin().getPort() ? "admin" : process) {
+    switch (port == installation.firstAdmin().getPort() ? "admin" : process) {
       case "kafka" ->
           assertThat(exchange(port, DESCRIBE_CLUSTER, 1)).as("kafka %d", port).isEmpty();
       case "flink-jobmanager", "flink-tm-1", "flink-tm-2" -> assertNeedsCertificate(port);
