@@ -1,5 +1,6 @@
 package dev.hookline.gateway;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.config.HostCheck;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
@@ -77,8 +78,9 @@ public final class Gateway implements AutoCloseable {
     KafkaEventPublisher kafka =
         new KafkaEventPublisher(
             config.kafka(), PublishTimeouts.within(config.limits().requestTimeout()));
+    metrics.registerClockError(kafka::clockError);
     if (config.durability() == GatewayConfig.Durability.KAFKA_OR_OUTBOX) {
-      outbox = new OutboxPublisher(config.outbox());
+      outbox = new OutboxPublisher(config.outbox(), clock);
       metrics.registerStores(outbox::isReachable, () -> topic.error().isEmpty());
     }
     EventPublisher publisher =
@@ -128,7 +130,12 @@ public final class Gateway implements AutoCloseable {
         new HostCheck(config.allowedHosts()),
         readinessError,
         metrics::scrape,
-        javalin -> javalin.routes.get("/settings", request -> request.json(settings.describe())));
+        javalin ->
+            javalin.routes.get("/settings", request -> request.json(describe(settings, metrics))));
+  }
+
+  private static JsonNode describe(SettingsReloader settings, GatewayMetrics metrics) {
+    return settings.describe().setAll(metrics.describeFaults());
   }
 
   static void warnOfPublicSecrets(GatewayConfig config) {

@@ -1,6 +1,5 @@
 package dev.hookline.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.Periodic;
@@ -131,7 +130,7 @@ final class SettingsReloader implements AutoCloseable {
   }
 
   /** Returns the response body of {@code /settings}. */
-  JsonNode describe() {
+  ObjectNode describe() {
     State current = state;
     ObjectNode json =
         JsonNodeFactory.instance

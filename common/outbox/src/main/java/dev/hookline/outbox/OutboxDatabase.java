@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -126,6 +127,11 @@ public final class OutboxDatabase implements AutoCloseable {
   /** Fails unless PostgreSQL responds. */
   public void ping() {
     query("SELECT", row -> true);
+  }
+
+  /** Returns the time of PostgreSQL's clock. */
+  public Instant now() {
+    return query("SELECT now()", row -> row.getTimestamp(1).toInstant()).get(0);
   }
 
   /** One field of all rows, as a parameter for {@code unnest}. */

@@ -1,5 +1,7 @@
 package dev.hookline.gateway.http;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.gateway.idempotency.ClaimOutcome;
 import dev.hookline.gateway.publish.PublishOutcome;
 import io.micrometer.core.instrument.Counter;
@@ -16,9 +18,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -31,6 +35,7 @@ public final class GatewayMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   final RefusalCounter refusals = new RefusalCounter(registry);
+  final RecentFailures failures;
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
   private final MultiGauge secretMatches =
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
@@ -41,9 +46,15 @@ public final class GatewayMetrics {
           .description("connections that were closed because too many were open")
           .register(registry);
   private volatile double lastClaimSucceeded = Double.NaN;
+  private volatile Supplier<Optional<String>> clockError = Optional::empty;
 
   /** Creates a registry that includes the memory and CPU load of the process. */
   public GatewayMetrics() {
+    this(System::nanoTime);
+  }
+
+  GatewayMetrics(LongSupplier nanoTime) {
+    failures = new RecentFailures(nanoTime);
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
   }
@@ -82,6 +93,11 @@ public final class GatewayMetrics {
     String description = "1 if the store was reachable at the last check";
     gauge("reachable", description, oneIf(outbox), "store", "outbox");
     gauge("reachable", description, oneIf(kafka), "store", "kafka");
+  }
+
+  /** Reports that a broker has just refused a record because of its timestamp. */
+  public void registerClockError(Supplier<Optional<String>> error) {
+    clockError = error;
   }
 
   /** Reports the state of the settings file. */
@@ -144,11 +160,22 @@ public final class GatewayMetrics {
   }
 
   void recordPublish(PublishOutcome outcome) {
+    if (!outcome.isStored()) {
+      failures.recordCause(outcome.reason());
+    }
     Counter.builder(PREFIX + "publishes")
         .description("records sent to Kafka by outcome")
         .tag("outcome", outcome.label())
         .register(registry)
         .increment();
+  }
+
+  /** Returns {@code failing} and {@code clock_error} for the status, each only while it applies. */
+  public ObjectNode describeFaults() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    failures.describe().ifPresent(failing -> json.set("failing", failing));
+    clockError.get().ifPresent(error -> json.put("clock_error", error));
+    return json;
   }
 
   /** Returns all metrics in Prometheus's text format. */

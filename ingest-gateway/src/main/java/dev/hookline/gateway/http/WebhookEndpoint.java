@@ -218,7 +218,7 @@ final class WebhookEndpoint {
 
   private static WebhookResponse internalError(Throwable error) {
     LOG.error("failed to handle a delivery", error);
-    return WebhookResponse.problem(Problem.INTERNAL, "internal error; send again later");
+    return WebhookResponse.internalError();
   }
 
   /** Counts a request as in flight until its response is written. */

@@ -87,9 +87,32 @@ final class WebhookHandler {
   PendingResponse handle(Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
         .verify(delivery)
-        .or(() -> validator.validateMediaType(delivery))
         .map(PendingResponse::of)
-        .orElseGet(() -> decode(delivery, permit, deadline));
+        .orElseGet(() -> handleVerified(delivery, permit, deadline));
+  }
+
+  /** Only these responses count as failures, so that a stranger cannot turn the status red. */
+  private PendingResponse handleVerified(
+      Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
+    PendingResponse pending;
+    try {
+      pending =
+          validator
+              .validateMediaType(delivery)
+              .map(PendingResponse::of)
+              .orElseGet(() -> decode(delivery, permit, deadline));
+    } catch (RuntimeException e) {
+      metrics.failures.record(WebhookResponse.internalError());
+      throw e;
+    }
+    return new PendingResponse(
+        pending
+            .response()
+            .whenComplete(
+                (response, error) ->
+                    metrics.failures.record(
+                        error == null ? response : WebhookResponse.internalError())),
+        pending.bodyReleased());
   }
 
   private PendingResponse decode(

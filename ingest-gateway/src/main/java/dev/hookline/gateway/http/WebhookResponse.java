@@ -71,6 +71,11 @@ record WebhookResponse(
     return problem(Problem.BUSY, "too many requests or bytes are in flight; send again later");
   }
 
+  /** The gateway has thrown an exception, which its log has. */
+  static WebhookResponse internalError() {
+    return problem(Problem.INTERNAL, "internal error; send again later");
+  }
+
   /** The organisation exceeds its rate limit. */
   static WebhookResponse rateLimited(String org, Duration wait) {
     long seconds = Math.max(1, wait.plusMillis(999).toSeconds());

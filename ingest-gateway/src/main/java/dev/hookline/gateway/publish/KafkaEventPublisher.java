@@ -5,8 +5,9 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.gateway.GatewayConfig;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,6 +18,9 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
@@ -39,9 +43,14 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   private static final int BATCH_BYTES = 64 * 1024;
 
+  private static final Duration CLOCK_ERROR_TTL = Duration.ofSeconds(30);
+
+  private record ClockError(String message, long atNanos) {}
+
   private final KafkaProducer<byte[], byte[]> producer;
   private final String topic;
   private final ThreadPoolExecutor senders;
+  private volatile Optional<ClockError> lastClockError = Optional.empty();
 
   /**
    * Creates a publisher, which connects in the background.
@@ -86,8 +95,7 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   /** Returns the producer's properties in a new map. */
   public static Map<String, Object> settings(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
-    Map<String, Object> settings = new HashMap<>(kafka.clientProperties().properties());
-    settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
+    Map<String, Object> settings = KafkaClientSettings.of(kafka);
     settings.put(ProducerConfig.CLIENT_ID_CONFIG, "hookline-gateway");
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     // A replaced cluster issues old producer ids again, and would confirm our records as duplicates
@@ -130,12 +138,15 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
     Thread sender = Thread.currentThread();
     try {
+      // This waits for the metadata in place of send. The callback must not wait for it.
+      List<PartitionInfo> partitions = producer.partitionsFor(topic);
       // The callback reports the same as the returned future.
       var unused =
           producer.send(
               kafkaRecord(topic, record),
               (metadata, error) ->
-                  outcome.complete(outcome(metadata, error, Thread.currentThread() == sender)));
+                  outcome.complete(
+                      outcome(metadata, error, partitions, Thread.currentThread() == sender)));
     } catch (RuntimeException e) {
       outcome.complete(new PublishOutcome.Failed("the producer did not accept the record: " + e));
     } catch (Error e) {
@@ -145,19 +156,48 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
   }
 
-  private static PublishOutcome outcome(
-      RecordMetadata metadata, Exception error, boolean beforeAccepted) {
+  private PublishOutcome outcome(
+      RecordMetadata metadata,
+      Exception error,
+      List<PartitionInfo> partitions,
+      boolean beforeAccepted) {
     if (error == null) {
       return new PublishOutcome.Confirmed(metadata.partition(), metadata.offset());
+    }
+    String reason = destination(metadata.partition(), partitions) + ": " + error;
+    if (error instanceof InvalidTimestampException) {
+      lastClockError = Optional.of(new ClockError(reason, System.nanoTime()));
     }
     boolean neverWritten =
         beforeAccepted
             || error instanceof RecordTooLargeException
             || error instanceof InvalidTopicException
             || error instanceof TopicAuthorizationException;
-    return neverWritten
-        ? new PublishOutcome.Failed(error.toString())
-        : new PublishOutcome.Unknown(error.toString());
+    return neverWritten ? new PublishOutcome.Failed(reason) : new PublishOutcome.Unknown(reason);
+  }
+
+  /** Names a partition, and the broker that led it when the record was sent. */
+  private static String destination(int partition, List<PartitionInfo> partitions) {
+    for (PartitionInfo info : partitions) {
+      if (info.partition() == partition) {
+        Node leader = info.leader();
+        return leader == null
+            ? "partition %d, which has no leader".formatted(partition)
+            : "partition %d on broker %d at %s:%d"
+                .formatted(partition, leader.id(), leader.host(), leader.port());
+      }
+    }
+    return "the producer";
+  }
+
+  /**
+   * Returns the error of a broker that has refused a record's timestamp in the last 30 s. It does
+   * not tell whether the broker's clock or ours is the wrong one.
+   */
+  public Optional<String> clockError() {
+    return lastClockError
+        .filter(error -> System.nanoTime() - error.atNanos() < CLOCK_ERROR_TTL.toNanos())
+        .map(ClockError::message);
   }
 
   /** Encodes a delivery as a Kafka record. */

@@ -6,7 +6,9 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.outbox.OutboxException;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -22,15 +24,24 @@ public final class OutboxPublisher implements EventPublisher {
   private static final int QUEUE_CAPACITY = 10_000;
   private static final Duration HEALTH_CHECK_INTERVAL = Duration.ofSeconds(2);
 
+  /** By default, a broker refuses a timestamp that is further ahead of its clock. */
+  private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
+
   private final Outbox outbox;
+  private final Clock clock;
   private final BlockingQueue<Queued> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Thread writer = new Thread(this::run, "outbox");
   private volatile boolean reachable;
 
   private record Queued(WebhookRecord record, CompletableFuture<PublishOutcome> outcome) {}
 
-  /** Creates a publisher, which connects in the background. */
-  public OutboxPublisher(OutboxConfig config) {
+  /**
+   * Creates a publisher, which connects in the background.
+   *
+   * @param clock gives the events their time of receipt
+   */
+  public OutboxPublisher(OutboxConfig config, Clock clock) {
+    this.clock = clock;
     outbox = new Outbox(new OutboxDatabase(config));
     writer.setDaemon(true);
     writer.start();
@@ -99,11 +110,26 @@ public final class OutboxPublisher implements EventPublisher {
   /** The insert is idempotent, so a broken connection costs only a second attempt. */
   private void insert(List<Message> messages) {
     try {
-      outbox.insert(messages);
+      insertIfClocksAgree(messages);
     } catch (OutboxException e) {
       reachable = false;
-      outbox.insert(messages);
+      insertIfClocksAgree(messages);
     }
+  }
+
+  /**
+   * If a broker refuses an event's timestamp, PostgreSQL's clock decides who is wrong. An event
+   * with a wrong time of receipt must not reach Kafka through the outbox.
+   */
+  private void insertIfClocksAgree(List<Message> messages) {
+    Instant theirs = outbox.database().now();
+    Instant ours = clock.instant();
+    if (Duration.between(theirs, ours).abs().compareTo(MAX_CLOCK_DIFFERENCE) > 0) {
+      throw new IllegalStateException(
+          "the gateway's clock shows %s, but PostgreSQL's shows %s; synchronize both with NTP"
+              .formatted(ours, theirs));
+    }
+    outbox.insert(messages);
   }
 
   /** Does not flush, because every request has received its response by now. */

@@ -16,7 +16,7 @@ public sealed interface PublishOutcome {
         : getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
-  /** Why the record is not stored, for the log; empty if it is. */
+  /** Why the record is not stored, for the log and the status; empty if it is. */
   default String reason() {
     return "";
   }

@@ -3,7 +3,6 @@ package dev.hookline.gateway.publish;
 import dev.hookline.config.Periodic;
 import dev.hookline.gateway.GatewayConfig;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +57,7 @@ public final class TopicMonitor implements AutoCloseable {
   }
 
   static Map<String, Object> settings(GatewayConfig.Kafka kafka) {
-    Map<String, Object> settings = new HashMap<>(kafka.clientProperties().properties());
-    settings.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
+    Map<String, Object> settings = KafkaClientSettings.of(kafka);
     settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "hookline-gateway-watch");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());

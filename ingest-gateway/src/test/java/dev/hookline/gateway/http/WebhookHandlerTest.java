@@ -57,6 +57,8 @@ class WebhookHandlerTest {
   private final ManualPublisher publisher = new ManualPublisher();
   private final InFlightLimiter.Permit permit =
       new InFlightLimiter(1, 1_000).tryEnter().orElseThrow();
+  private Duration now = Duration.ZERO;
+  private final GatewayMetrics metrics = new GatewayMetrics(() -> now.toNanos());
   private final WebhookHandler handler = handler(store, Optional.of("topic"));
 
   private WebhookHandler handler(IdempotencyStore claimStore, Optional<String> topicId) {
@@ -68,7 +70,7 @@ class WebhookHandlerTest {
         new ClaimService(claimStore, () -> topicId),
         publisher,
         Runnable::run,
-        new GatewayMetrics(),
+        metrics,
         new MonthLimit(System::nanoTime));
   }
 
@@ -145,6 +147,17 @@ class WebhookHandlerTest {
       assertThat(response.fields().path("identity").asText()).isEqualTo(IDENTITY.toString());
     }
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
+  }
+
+  @Test
+  void lasting503sAreReportedWithThePublishersError() {
+    for (int i = 0; i < 2; i++) {
+      now = now.plusSeconds(40);
+      PendingResponse pending = handle(LONG);
+      publisher.outcomes.get(i).complete(new PublishOutcome.Unknown("broker 2"));
+      assertThat(response(pending).status()).isEqualTo(503);
+    }
+    assertThat(metrics.describeFaults().at("/failing/cause").asText()).isEqualTo("broker 2");
   }
 
   @Test

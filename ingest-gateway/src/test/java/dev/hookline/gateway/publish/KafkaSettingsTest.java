@@ -41,6 +41,7 @@ class KafkaSettingsTest {
         .containsEntry("acks", "all")
         .containsEntry("enable.idempotence", false)
         .containsEntry("bootstrap.servers", "k:9092")
+        .containsEntry("metadata.max.age.ms", 5_000L)
         .containsEntry("delivery.timeout.ms", 6_000);
   }
 }

@@ -105,7 +105,7 @@ class OutboxFallbackPublisherIT {
             // nothing is open
           }
         };
-    OutboxPublisher postgres = new OutboxPublisher(outbox);
+    OutboxPublisher postgres = new OutboxPublisher(outbox, Clock.systemUTC());
     EventPublisher publisher = new OutboxFallbackPublisher(silentKafka, () -> false, postgres);
     Clock clock = Clock.systemUTC();
     ClaimService claims =
@@ -148,7 +148,47 @@ class OutboxFallbackPublisherIT {
     }
   }
 
+  /** Each record is a few milliseconds old, so a limit of 0 acts like a broker's wrong clock. */
+  @Test
+  void aBrokerThatRefusesTimestampsIsNamedAndTheOutboxKeepsTheEvents() {
+    String limit = "message.timestamp.before.max.ms";
+    EventsTopic topic = new EventsTopic(STACK.kafka().bootstrapServers()).create();
+    topic.set(limit, 0);
+    try (Gateway gateway = start(STACK.kafka().bootstrapServers(), Duration.ofSeconds(20))) {
+      ProviderClient sender = new ProviderClient(gateway.port());
+      awaitReachable("outbox", 1);
+
+      await("the broker's error")
+          .atMost(TIMEOUT)
+          .untilAsserted(
+              () -> {
+                assertThat(stored(accepted(sender, "{}"))).hasSize(1);
+                assertThat(admin.get("/settings").body())
+                    .containsPattern("\"clock_error\":\"partition \\d on broker \\d+ at ");
+              });
+      assertThat(admin.get("/livez").headers().firstValue("Date")).isPresent();
+    } finally {
+      topic.set(limit, Long.MAX_VALUE);
+    }
+  }
+
+  @Test
+  void aGatewayWhoseClockIsWrongCannotUseTheOutbox() {
+    Clock behind = Clock.offset(Clock.systemUTC(), Duration.ofDays(-2));
+    try (Gateway gateway = start("127.0.0.1:1", Duration.ofSeconds(8), behind)) {
+      ProviderClient.Response response =
+          new ProviderClient(gateway.port()).github("push", "{}").send();
+
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(stored(response.identity())).isEmpty();
+    }
+  }
+
   private Gateway start(String kafka, Duration deadline) {
+    return start(kafka, deadline, Clock.systemUTC());
+  }
+
+  private Gateway start(String kafka, Duration deadline, Clock clock) {
     GatewayConfig defaults = Configs.inMemory(kafka);
     GatewayConfig config =
         new GatewayConfig(
@@ -162,7 +202,7 @@ class OutboxFallbackPublisherIT {
             defaults.redis(),
             new GatewayConfig.Limits(defaults.limits().maxInFlightBytes(), 10, deadline),
             defaults.organisations());
-    Gateway gateway = Gateway.start(() -> config, Clock.systemUTC());
+    Gateway gateway = Gateway.start(() -> config, clock);
     admin = new Admin(gateway.adminPort());
     return gateway;
   }

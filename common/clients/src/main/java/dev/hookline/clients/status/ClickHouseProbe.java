@@ -22,6 +22,8 @@ final class ClickHouseProbe {
       WITH (SELECT received_at FROM internal_events_unmerged ORDER BY received_at DESC LIMIT 1) AS newest
       SELECT count() AS rows, greatest(0, ifNull(dateDiff('second', newest, now64(3)), 0)) AS age,
         (SELECT count() FROM internal_events_unmerged WHERE payload_size > 1024 * 1024) AS too_large,
+        (SELECT count() FROM internal_events_unmerged
+          WHERE received_at > now() - INTERVAL 7 DAY AND event_time_source = 'future') AS future_events,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
         (SELECT count() FROM v_rejected_events WHERE state = 'open' AND reason = 'identity_conflict') AS conflicts,
         (SELECT sum(missing) FROM v_completeness) AS missing,
@@ -50,6 +52,7 @@ final class ClickHouseProbe {
       long rows,
       long age,
       long tooLarge,
+      long futureEvents,
       long rejects,
       long conflicts,
       long missing,
@@ -151,6 +154,7 @@ final class ClickHouseProbe {
     status.set(Figure.CONFLICTS, stored.conflicts());
     status.set(Figure.MISSING, stored.missing());
     status.set(Figure.TOO_LARGE, stored.tooLarge());
+    status.set(Figure.FUTURE_EVENTS, stored.futureEvents());
     status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
     status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());
     if (stored.rows() > 0) {

@@ -237,6 +237,12 @@ public record Completeness(Level level, String title, String reason, @Nullable S
       exceptions += ", " + Numbers.count((long) count(status, Figure.CONFLICTS), "conflict");
       reason += " A conflict is an id with a second body. The first body counts.";
     }
+    if (count(status, Figure.FUTURE_EVENTS) > 0) {
+      exceptions += ", " + status.text(Figure.FUTURE_EVENTS) + " dated in the future";
+      reason +=
+          " An event that is dated over a day after its receipt counts for no metric:"
+              + " check the clocks of the sender and the gateways.";
+    }
     String title = exceptions.isEmpty() ? "All accepted events counted" : "Accepted events counted";
     return new Completeness(Level.GOOD, title + exceptions, reason, until);
   }

@@ -53,6 +53,7 @@ final class GatewayProbe {
       }
       readCounts(gateway, status);
       readSettings(gateway, status);
+      readFailures(gateway, status);
     }
     mergeSettings().ifPresent(settings -> status.gatewaySettings = settings);
   }
@@ -110,6 +111,29 @@ final class GatewayProbe {
 
   private static void keepWorst(Status status, Component store, Health health) {
     status.components().merge(store, health, (earlier, next) -> earlier.isUp() ? next : earlier);
+  }
+
+  /** A gateway stays ready during these failures, because all gateways may have them at once. */
+  private void readFailures(GatewayReading gateway, Status status) {
+    JsonNode failing = gateway.settings().path("failing");
+    if (failing.isObject()) {
+      status.addConcern(
+          Completeness.bad(
+              "Deliveries are refused",
+              "In the last minute, %s has answered %d of %d signed deliveries with 503. GitHub does not retry: redeliver them within 3 days. The last error: %s"
+                  .formatted(
+                      name(gateway),
+                      failing.path("failed").asLong(),
+                      failing.path("deliveries").asLong(),
+                      failing.path("cause").asText())));
+    }
+    if (gateway.settings().hasNonNull("clock_error")) {
+      status.addConcern(
+          Completeness.bad(
+              "A clock is wrong",
+              "A broker refuses the events of %s because their clocks differ. Synchronize all hosts with NTP. The error: %s"
+                  .formatted(name(gateway), gateway.settings().get("clock_error").asText())));
+    }
   }
 
   private void readSettings(GatewayReading gateway, Status status) {

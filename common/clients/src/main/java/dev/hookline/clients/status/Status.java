@@ -57,9 +57,12 @@ public final class Status {
     warnings.add(fault.reason());
   }
 
-  /** Adds a reason why the status is not good, which ranks below missing data and outages. */
+  /**
+   * Adds a reason why the status is not good. It ranks below missing data and outages, and above
+   * the earlier concerns of its level.
+   */
   void addConcern(Completeness concern) {
-    concerns.add(concern);
+    concerns.add(0, concern);
     warnings.add(concern.reason());
   }
 

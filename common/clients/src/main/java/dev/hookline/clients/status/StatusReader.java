@@ -80,6 +80,7 @@ public final class StatusReader {
       SyncProbe.checkTables(clickHouse).ifPresent(status.warnings::add);
     }
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
+    ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker);
     Completeness.expiryWarning(status).ifPresent(status.warnings::add);
     if (status.isUp(Component.FLINK)) {
       new SinkProbe(client).readInto(status);

@@ -80,6 +80,7 @@ class CompletenessTest {
     "COMPLETE_AGE_SECONDS, , No recent audit",
     "COMPLETE_AGE_SECONDS, 1201, No recent audit",
     "RUNNING_SECONDS, 29, Data is behind",
+    "FUTURE_EVENTS, 2, 'Accepted events counted, 2 dated in the future'",
     "TOO_LARGE, 2, All accepted events counted",
     "REJECTED, 3, 'Accepted events counted, 3 rejected'",
     "CONFLICTS, 1, 'Accepted events counted, 1 conflict'",

@@ -119,6 +119,28 @@ class GatewayProbeTest {
   }
 
   @Test
+  void aReadyGatewayThatKeepsRefusingIsRedWithTheCause() {
+    second.stub(
+        "/settings", "{\"failing\": {\"failed\": 7, \"deliveries\": 20, \"cause\": \"broker 2\"}}");
+
+    Status status = read(first.base(), second.base());
+
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(Completeness.of(status).reason())
+        .contains(second.base().toString(), "7 of 20", "broker 2");
+  }
+
+  @Test
+  void aTimestampThatABrokerRefusesIsRed() {
+    second.stub("/settings", "{\"clock_error\": \"broker 2\"}");
+
+    Status status = read(first.base(), second.base());
+
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(Completeness.of(status).reason()).contains("NTP", "broker 2");
+  }
+
+  @Test
   void asksEachAddressOfThePreferredIpVersion() throws IOException {
     InetAddress one = InetAddress.getByName("10.0.0.1");
     InetAddress two = InetAddress.getByName("10.0.0.2");

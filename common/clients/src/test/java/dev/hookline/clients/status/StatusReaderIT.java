@@ -41,7 +41,10 @@ class StatusReaderIT {
               Urls.of(flink.base()),
               withOneEvent(server),
               Optional.empty());
-      assertThat(reader.read().problems().toString())
+      Status before = reader.read();
+      assertThat(before.figures()).containsEntry(Figure.FUTURE_EVENTS, 1.0);
+      assertThat(before.warnings).noneMatch(line -> line.contains("NTP"));
+      assertThat(before.problems().toString())
           .contains("skip the block")
           .doesNotContain("hookline recover");
 
@@ -61,7 +64,7 @@ class StatusReaderIT {
         new ClickHouseClient(
             URI.create(server.httpUrl()), server.user(), server.password(), "default");
     Stream.of(
-            "CREATE TABLE internal_events_unmerged ENGINE = MergeTree ORDER BY () AS SELECT now() AS received_at, 1 AS payload_size",
+            "CREATE TABLE internal_events_unmerged ENGINE = MergeTree ORDER BY () AS SELECT now() AS received_at, 1 AS payload_size, 'future' AS event_time_source",
             "CREATE VIEW v_rejected_events AS SELECT '' AS state, '' AS reason",
             "CREATE VIEW v_completeness AS SELECT 0 AS missing")
         .map(Sql::of)
