@@ -23,6 +23,7 @@ class TopicsDocTest {
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),
             "| `retention.ms` | " + Topics.RETENTION_MS + " (",
             "| `segment.ms` | " + Topics.SEGMENT_MS + " (",
+            "| `message.timestamp.before.max.ms` | " + Topics.TIMESTAMP_BEFORE_MAX_MS + " (",
             "| `max.message.bytes` | " + Topics.MAX_RECORD_BYTES + " (28 MiB)");
   }
 }

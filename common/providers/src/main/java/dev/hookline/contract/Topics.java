@@ -27,5 +27,12 @@ public final class Topics {
   /** {@code segment.ms} of each topic: 1 day. A record may outlive the retention by one segment. */
   public static final long SEGMENT_MS = 24L * 60 * 60 * 1000;
 
+  /**
+   * {@code message.timestamp.before.max.ms} of the events' topic: 23 hours. The broker then refuses
+   * the records of a gateway whose clock is so far behind that new events would count as future
+   * events. A smaller limit would stop all deliveries to a broker with a wrong time zone.
+   */
+  public static final long TIMESTAMP_BEFORE_MAX_MS = 23L * 60 * 60 * 1000;
+
   private Topics() {}
 }

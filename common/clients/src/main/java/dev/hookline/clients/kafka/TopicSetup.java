@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -20,8 +21,12 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the Kafka topics that are missing, and corrects topic settings that would break the
@@ -34,6 +39,8 @@ public final class TopicSetup {
 
   private static final List<String> TOPICS =
       List.of(Topics.WEBHOOK_EVENTS, Topics.WEBHOOK_EVENTS_DLQ);
+
+  private static final String TIMESTAMP_LIMIT = TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG;
 
   private final KafkaConfig kafka;
   private final Admin admin;
@@ -104,9 +111,35 @@ public final class TopicSetup {
   private List<String> setUp(String topic, Set<String> existing) {
     String name = kafka.prefix().orElse("") + topic;
     int maxRecordBytes = (int) kafka.maxRecordSize().bytes();
-    return existing.contains(name)
-        ? correct(name, maxRecordBytes)
-        : create(name, maxRecordBytes).stream().toList();
+    if (existing.contains(name)) {
+      return correct(name, maxRecordBytes);
+    }
+    Map<String, String> limit =
+        name.equals(kafka.topic())
+            ? Map.of(TIMESTAMP_LIMIT, Long.toString(Topics.TIMESTAMP_BEFORE_MAX_MS))
+            : Map.of();
+    try {
+      return create(name, maxRecordBytes, limit).stream().toList();
+    } catch (HooklineException e) {
+      if (limit.isEmpty() || !isRefusedSetting(e.getCause())) {
+        throw e;
+      }
+      Optional<String> created = create(name, maxRecordBytes, Map.of());
+      return Stream.concat(created.stream(), Stream.of(withoutTimestampLimit(e))).toList();
+    }
+  }
+
+  private static boolean isRefusedSetting(@Nullable Throwable error) {
+    return error instanceof PolicyViolationException
+        || error instanceof InvalidConfigurationException
+        || error instanceof InvalidRequestException;
+  }
+
+  /** The limit is optional, because a managed Kafka may not allow it. */
+  private String withoutTimestampLimit(HooklineException refusal) {
+    return "cannot set %s of topic %s to %d, so it accepts events from a gateway whose clock is days behind: %s"
+        .formatted(
+            TIMESTAMP_LIMIT, kafka.topic(), Topics.TIMESTAMP_BEFORE_MAX_MS, refusal.getMessage());
   }
 
   /**
@@ -116,11 +149,12 @@ public final class TopicSetup {
    *
    * @return empty when another process has just created the topic
    */
-  private Optional<String> create(String topic, int maxRecordBytes) {
+  private Optional<String> create(String topic, int maxRecordBytes, Map<String, String> further) {
     for (int replicas = REPLICAS; ; replicas--) {
+      Map<String, String> settings = settings(replicas, maxRecordBytes, sync);
+      settings.putAll(further);
       NewTopic newTopic =
-          new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas)
-              .configs(settings(replicas, maxRecordBytes, sync));
+          new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas).configs(settings);
       try {
         CreateTopicsOptions options = new CreateTopicsOptions().validateOnly(validateOnly);
         await("Create on the topic " + topic, admin.createTopics(List.of(newTopic), options).all());
@@ -210,23 +244,45 @@ public final class TopicSetup {
             .get(0)
             .replicas()
             .size();
-    List<AlterConfigOp> changes = new ArrayList<>();
     List<String> report = new ArrayList<>();
     Map<String, String> corrections = corrections(actual, settings(replicas, maxRecordBytes, sync));
-    corrections.forEach(
+    try {
+      report.addAll(alter(resource, corrections));
+    } catch (HooklineException e) {
+      throw corrections.containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG) ? withSizeAdvice(e) : e;
+    }
+    if (topic.equals(kafka.topic())) {
+      report.addAll(limitTimestamps(resource, actual.getOrDefault(TIMESTAMP_LIMIT, "")));
+    }
+    return report;
+  }
+
+  /** Sets the limit of an existing topic, unless it has a stricter one. */
+  private List<String> limitTimestamps(ConfigResource topic, String actual) {
+    if (!actual.isEmpty() && Long.parseLong(actual) <= Topics.TIMESTAMP_BEFORE_MAX_MS) {
+      return List.of();
+    }
+    try {
+      return alter(topic, Map.of(TIMESTAMP_LIMIT, Long.toString(Topics.TIMESTAMP_BEFORE_MAX_MS)));
+    } catch (HooklineException e) {
+      return List.of(withoutTimestampLimit(e));
+    }
+  }
+
+  /** Changes settings, and returns one line for each. */
+  private List<String> alter(ConfigResource topic, Map<String, String> settings) {
+    List<AlterConfigOp> changes = new ArrayList<>();
+    List<String> report = new ArrayList<>();
+    settings.forEach(
         (name, value) -> {
           changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
-          report.add("set " + name + " of topic " + topic + " to " + value);
+          report.add("set " + name + " of topic " + topic.name() + " to " + value);
         });
     if (!changes.isEmpty()) {
       AlterConfigsOptions options = new AlterConfigsOptions().validateOnly(validateOnly);
-      try {
-        await(
-            "AlterConfigs " + corrections + " on the topic " + topic,
-            admin.incrementalAlterConfigs(Map.of(resource, changes), options).all());
-      } catch (HooklineException e) {
-        throw corrections.containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG) ? withSizeAdvice(e) : e;
-      }
+      await(
+          "AlterConfigs " + settings + " on the topic " + topic.name(),
+          admin.incrementalAlterConfigs(Map.of(topic, changes), options).all());
     }
     return report;
   }

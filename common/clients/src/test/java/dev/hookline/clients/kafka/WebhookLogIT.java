@@ -157,6 +157,17 @@ class WebhookLogIT {
   }
 
   @Test
+  @Order(2)
+  void aNewOrUpgradedTopicLimitsTheAgeOfATimestamp() throws Exception {
+    String setting = "message.timestamp.before.max.ms";
+    String limit = "" + Topics.TIMESTAMP_BEFORE_MAX_MS;
+    assertThat(topic(Topics.WEBHOOK_EVENTS).get(setting).value()).isEqualTo(limit);
+    set(setting, "" + Long.MAX_VALUE);
+    assertThat(TopicSetup.apply(kafka)).singleElement().asString().contains(setting);
+    awaitSetting(setting, limit);
+  }
+
+  @Test
   @Order(3)
   void stricterSettingsAreKept() throws Exception {
     String longer = "" + 2 * Topics.RETENTION_MS;
