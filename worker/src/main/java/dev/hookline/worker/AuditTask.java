@@ -6,6 +6,7 @@ import dev.hookline.audit.ContinuousAudit;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.outbox.OutboxEvents;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.kafka.common.KafkaException;
@@ -53,7 +54,11 @@ final class AuditTask implements PeriodicTask {
 
   private ContinuousAudit open() {
     Connections connections =
-        new Connections(config.kafka(), new FlinkClient(config.flink()), config.requireWriter());
+        new Connections(
+            config.kafka(),
+            new FlinkClient(config.flink()),
+            config.requireWriter(),
+            () -> OutboxEvents.mayExist(config.outbox()));
     return new ContinuousAudit(connections, check, config.audit().interval());
   }
 

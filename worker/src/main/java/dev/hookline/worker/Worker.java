@@ -9,6 +9,7 @@ import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.server.HttpServers;
 import dev.hookline.worker.rule.RuleRunner;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
  *   <li>{@code typed-tables} copies values from new payloads ({@link TypedTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
+ *   <li>{@code delay} finds events that wait too long for the job ({@link DelayTask}).
  *   <li>{@code erasure} repeats the erasures on new rows ({@link ErasureTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
@@ -75,8 +77,13 @@ public final class Worker implements AutoCloseable {
         new ConnectionTaskManager(
             config, environment, plugin, new AcceptedEventsWait(config.outbox(), job));
     LagTask lag = new LagTask(config.kafka());
+    DelayTask delay =
+        new DelayTask(
+            config.kafka(),
+            () -> database.isPresent() && OutboxEvents.mayExist(database.get()),
+            System::nanoTime);
     // The server starts first, so that no task is running if the port is taken.
-    server = new WorkerRoutes(this::tasks, plugin, report, backup, lag).createServer(config);
+    server = new WorkerRoutes(this::tasks, plugin, report, backup, lag, delay).createServer(config);
     HttpServers.start(server, "listen");
     if (config.clickhouse().writerPassword().isPresent()) {
       writingTasks.forEach(task -> start(task.name(), task.factory(), task.interval()));
@@ -92,6 +99,7 @@ public final class Worker implements AutoCloseable {
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
     start("lag", () -> lag, LagTask.INTERVAL);
+    start("delay", () -> delay, DelayTask.INTERVAL);
     start("connections", () -> connections, ConnectionTaskManager.POLL_INTERVAL);
   }
 

@@ -22,18 +22,21 @@ final class WorkerRoutes {
   private final Optional<OutboxReport> outbox;
   private final Optional<BackupTask> backup;
   private final LagTask lag;
+  private final DelayTask delay;
 
   WorkerRoutes(
       Supplier<List<TaskStatus>> tasks,
       WorkerPlugin plugin,
       Optional<OutboxReport> outbox,
       Optional<BackupTask> backup,
-      LagTask lag) {
+      LagTask lag,
+      DelayTask delay) {
     this.tasks = tasks;
     this.plugin = plugin;
     this.outbox = outbox;
     this.backup = backup;
     this.lag = lag;
+    this.delay = delay;
   }
 
   /** Creates a server that does not listen yet. */
@@ -49,6 +52,7 @@ final class WorkerRoutes {
   private void addRoutes(JavalinConfig javalin) {
     javalin.routes.get("/tasks", request -> request.json(tasks.get()));
     javalin.routes.get("/unread-expiry", request -> request.result(lag.expiry()));
+    javalin.routes.get("/delay", request -> request.result(delay.delay()));
     javalin.routes.get(
         "/alerts",
         request -> request.json(outbox.map(OutboxReport::alerts).orElse(ALERTS_ARE_OFF)));

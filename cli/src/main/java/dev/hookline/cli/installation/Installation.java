@@ -22,6 +22,7 @@ import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.secrets.ConnectedSecrets;
@@ -166,7 +167,8 @@ public record Installation(
 
   /** Returns the clients with which the audit reads. */
   public Connections connections() {
-    return new Connections(kafka, new FlinkClient(flink), auditor());
+    return new Connections(
+        kafka, new FlinkClient(flink), auditor(), () -> OutboxEvents.mayExist(outbox));
   }
 
   /** Returns the writer's client, if its password is set. */

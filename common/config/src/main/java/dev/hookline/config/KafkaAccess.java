@@ -23,6 +23,12 @@ public final class KafkaAccess implements Serializable {
   /** A cluster without authentication and encryption. */
   public static final KafkaAccess NONE = new KafkaAccess(Map.of());
 
+  /**
+   * The {@code metadata.max.age.ms} of a client. With Kafka's default, a client would stay for 5
+   * minutes with a leader that was cut off from the other brokers and replaced.
+   */
+  public static final int METADATA_MAX_AGE_MILLIS = 5_000;
+
   private static final List<String> ALLOWED_PREFIXES = List.of("security.", "sasl.", "ssl.");
   private static final Set<String> ALLOWED_NAMES = Set.of("client.dns.lookup");
   private static final String PROTOCOL = "security.protocol";

@@ -38,6 +38,16 @@ class OutboxIT {
   }
 
   @Test
+  void anEventIsInTheOutboxEvenAfterItHasFailed() {
+    table.insert("team", "a");
+    assertThat(OutboxEvents.mayExist(table.database)).isFalse();
+
+    table.outbox.insert(List.of(Message.of(TestOutbox.event("e", new byte[1]))));
+    table.database.update("UPDATE outbox SET state = 'failed', due_at = NULL WHERE rule = ''");
+    assertThat(OutboxEvents.mayExist(table.database)).isTrue();
+  }
+
+  @Test
   void postgresDoesNotRunAsRoot() throws IOException {
     assertThat(Files.readString(Path.of("/proc/" + STACK.postgres().pid() + "/status")))
         .containsPattern("Uid:\\s+[1-9]");

@@ -2,6 +2,7 @@ package dev.hookline.jobs.reject;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.Topics;
 import dev.hookline.jobs.JobConfig;
@@ -53,6 +54,7 @@ public final class DeadLetterSink {
     producer.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, (int) kafka.maxRecordSize().bytes());
     producer.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_TIMEOUT_MS);
     producer.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
+    producer.put(ProducerConfig.METADATA_MAX_AGE_CONFIG, KafkaAccess.METADATA_MAX_AGE_MILLIS);
     return producer;
   }
 

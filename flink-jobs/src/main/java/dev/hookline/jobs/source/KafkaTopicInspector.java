@@ -15,6 +15,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -27,12 +28,14 @@ final class KafkaTopicInspector implements TopicInspector {
   private static final int REQUEST_TIMEOUT_MS = 5_000;
   private static final int API_TIMEOUT_MS = 10_000;
 
+  private final Map<String, Object> settings;
   private final Admin admin;
   private final String topic;
 
   KafkaTopicInspector(String bootstrapServers, KafkaAccess access, String topic) {
     this.topic = topic;
-    this.admin = Admin.create(settings(bootstrapServers, access));
+    this.settings = settings(bootstrapServers, access);
+    this.admin = Admin.create(settings);
   }
 
   private static Map<String, Object> settings(String bootstrapServers, KafkaAccess access) {
@@ -41,6 +44,7 @@ final class KafkaTopicInspector implements TopicInspector {
     settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "hookline-job-topic-guard");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MS);
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, API_TIMEOUT_MS);
+    settings.put(AdminClientConfig.METADATA_MAX_AGE_CONFIG, KafkaAccess.METADATA_MAX_AGE_MILLIS);
     return settings;
   }
 
@@ -52,6 +56,26 @@ final class KafkaTopicInspector implements TopicInspector {
   @Override
   public TopicState describeId(Duration timeout) {
     return request(new Deadline(timeout), false);
+  }
+
+  @Override
+  public TopicState describeThroughReplicas(Duration timeout) {
+    TopicState state = describe(timeout);
+    if (!(state instanceof Present live)) {
+      return state;
+    }
+    try {
+      Map<Integer, OffsetRange> ranges = new HashMap<>(live.partitions());
+      ReplicaEnds.read(settings, topic, timeout)
+          .forEach(
+              (partition, end) ->
+                  ranges.compute(
+                      partition,
+                      (key, range) -> new OffsetRange(range == null ? 0 : range.beginning(), end)));
+      return new Present(live.id(), ranges, live.maxRecordAge(), live.oldestRecordAge());
+    } catch (KafkaException e) {
+      return new Unknown(e.toString());
+    }
   }
 
   @Override

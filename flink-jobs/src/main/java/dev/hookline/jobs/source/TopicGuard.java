@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>On startup it compares the state with the live topic, before the source of its task reads:
  *       Flink opens chained operators in reverse order. It fails the job if the topic was
  *       recreated, if retention has deleted the next offset, or if the next offset is beyond the
- *       log's end.
+ *       end that the log's replicas confirm.
  *   <li>At every checkpoint it compares the id again, so that no completed checkpoint has a record
  *       of a topic that was recreated in between. If the broker does not respond, the job
  *       continues.
@@ -111,12 +111,29 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
       LOG.info("reading topic {} with id {} from its beginning", topic, topicId);
     }
     checkId(live.id());
-    nextOffsets.forEach((partition, next) -> checkOffset(partition, next, live));
+    Present confirmed = hasReadBeyond(live) ? confirmEnds() : live;
+    nextOffsets.forEach((partition, next) -> checkOffset(partition, next, confirmed));
+  }
+
+  private boolean hasReadBeyond(Present live) {
+    return nextOffsets.entrySet().stream()
+        .anyMatch(
+            next -> {
+              OffsetRange range = live.partitions().get(next.getKey());
+              return range == null || next.getValue() > range.end();
+            });
+  }
+
+  private Present confirmEnds() {
+    return require(inspector.describeThroughReplicas(STARTUP_TIMEOUT), topic);
   }
 
   /** Describes the topic on startup. Throws if it is missing, or the broker does not respond. */
   public static Present requireTopic(TopicInspector inspector, String topic) {
-    TopicState state = inspector.describe(STARTUP_TIMEOUT);
+    return require(inspector.describe(STARTUP_TIMEOUT), topic);
+  }
+
+  private static Present require(TopicState state, String topic) {
     if (state instanceof Unknown unknown) {
       throw new TopicValidationException("cannot describe topic " + topic + ": " + unknown.cause());
     }

@@ -14,6 +14,13 @@ public interface TopicInspector extends AutoCloseable {
   /** Like {@link #describe}, but reads only the topic's id. */
   TopicState describeId(Duration timeout);
 
+  /**
+   * Like {@link #describe}, but asks through every running replica, and returns the highest ends. A
+   * leader that is cut off from the other brokers reports old ends. Returns {@link Unknown} unless
+   * all answer, each within the timeout.
+   */
+  TopicState describeThroughReplicas(Duration timeout);
+
   @Override
   void close();
 

@@ -80,6 +80,7 @@ public final class WebhookSource
     set(consumer, ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, MAX_PARTITION_FETCH_BYTES);
     set(consumer, ConsumerConfig.RECEIVE_BUFFER_CONFIG, RECEIVE_BUFFER_BYTES);
     set(consumer, ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLL_RECORDS);
+    set(consumer, ConsumerConfig.METADATA_MAX_AGE_CONFIG, KafkaAccess.METADATA_MAX_AGE_MILLIS);
     set(
         consumer,
         KafkaSourceOptions.PARTITION_DISCOVERY_INTERVAL_MS.key(),

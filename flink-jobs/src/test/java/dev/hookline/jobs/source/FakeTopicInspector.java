@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class FakeTopicInspector implements TopicInspector {
   private static final AtomicReference<TopicState> STATE = new AtomicReference<>();
+  private static final AtomicReference<TopicState> CONFIRMED = new AtomicReference<>();
 
   public static Factory returning(TopicState topicState) {
     set(topicState);
@@ -17,11 +18,22 @@ public final class FakeTopicInspector implements TopicInspector {
 
   static void set(TopicState topicState) {
     STATE.set(topicState);
+    CONFIRMED.set(topicState);
+  }
+
+  /** Makes the state of the last {@link #set} that of a deposed leader. */
+  static void setConfirmed(TopicState topicState) {
+    CONFIRMED.set(topicState);
   }
 
   @Override
   public TopicState describe(Duration timeout) {
     return STATE.get();
+  }
+
+  @Override
+  public TopicState describeThroughReplicas(Duration timeout) {
+    return CONFIRMED.get();
   }
 
   @Override

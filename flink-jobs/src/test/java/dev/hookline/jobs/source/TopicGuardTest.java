@@ -83,6 +83,24 @@ class TopicGuardTest {
   }
 
   @Test
+  void theOldEndOfADeposedLeaderIsNoTruncation() throws Exception {
+    OperatorSubtaskState state = stateAfterReading(4, 5);
+    startAtDeposedLeader(state, topic("id", 0, 6));
+    harness.close();
+
+    assertThatThrownBy(() -> startAtDeposedLeader(state, new Unknown("timed out")))
+        .isInstanceOf(TopicValidationException.class)
+        .hasMessage("cannot describe topic webhook-events: timed out");
+  }
+
+  private void startAtDeposedLeader(OperatorSubtaskState state, TopicInspector.TopicState confirmed)
+      throws Exception {
+    TopicInspector.Factory inspector = FakeTopicInspector.returning(topic("id", 0, 5));
+    FakeTopicInspector.setConfirmed(confirmed);
+    start(inspector, state);
+  }
+
+  @Test
   void failsOnAMissingPartition() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4);
     assertThatThrownBy(
@@ -159,10 +177,14 @@ class TopicGuardTest {
 
   private void start(OperatorSubtaskState state, TopicInspector.TopicState topicState)
       throws Exception {
+    start(FakeTopicInspector.returning(topicState), state);
+  }
+
+  private void start(TopicInspector.Factory inspector, OperatorSubtaskState state)
+      throws Exception {
     harness =
         new OneInputStreamOperatorTestHarness<>(
-            new TopicGuard(
-                FakeTopicInspector.returning(topicState), "webhook-events", MAX_RECORD_AGE));
+            new TopicGuard(inspector, "webhook-events", MAX_RECORD_AGE));
     if (state != null) {
       harness.initializeState(state);
     }

@@ -49,6 +49,9 @@ public final class Audit {
 
   private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
+  /** When an audit began, and whether Kafka then had all events that were accepted before. */
+  private record Start(Instant time, boolean isAllInKafka) {}
+
   /** The report on the events, and the time on ClickHouse's clock when the job had settled. */
   private record EventsResult(AuditReport report, Instant settledAt) {}
 
@@ -135,10 +138,12 @@ public final class Audit {
 
   private EventsResult auditEvents(WaitBudget waits) throws InterruptedException {
     Instant startedAt = Instant.now();
+    // The outbox comes before the log, because the relay may move an event at any time.
+    Start start = new Start(startedAt, !connections.outboxMayHaveEvents().getAsBoolean());
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
       try (AuditComparison comparison = new AuditComparison(offsets)) {
-        return readAndCompare(log, offsets, startedAt, comparison, waits);
+        return readAndCompare(log, offsets, start, comparison, waits);
       }
     }
   }
@@ -146,7 +151,7 @@ public final class Audit {
   private EventsResult readAndCompare(
       WebhookLog log,
       OffsetRanges offsets,
-      Instant startedAt,
+      Start start,
       AuditComparison comparison,
       WaitBudget waits)
       throws InterruptedException {
@@ -155,7 +160,7 @@ public final class Audit {
     try {
       Future<AuditComparison> records =
           reader.submit(() -> readRecords(offsets, comparison), comparison);
-      return settleAndCompare(log, offsets, startedAt, records, waits);
+      return settleAndCompare(log, offsets, start, records, waits);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof HooklineException known
           ? known
@@ -178,7 +183,7 @@ public final class Audit {
   private EventsResult settleAndCompare(
       WebhookLog log,
       OffsetRanges offsets,
-      Instant startedAt,
+      Start start,
       Future<AuditComparison> records,
       WaitBudget waits)
       throws InterruptedException, ExecutionException {
@@ -234,7 +239,7 @@ public final class Audit {
             unsettled.isEmpty(),
             since,
             offsets,
-            coverage(startedAt, offsets),
+            coverage(start, offsets),
             findings,
             hours.counts(),
             view.counts(),
@@ -267,10 +272,12 @@ public final class Audit {
   }
 
   /** With --since, older records must be covered by earlier audits. */
-  private AuditReport.Coverage coverage(Instant startedAt, OffsetRanges offsets) {
+  private AuditReport.Coverage coverage(Start start, OffsetRanges offsets) {
     boolean all = since.isEmpty() || AuditPosition.read(clickHouse).isContinuedBy(offsets);
+    Instant until =
+        start.isAllInKafka() ? start.time() : AuditPosition.read(clickHouse).completeUntil();
     return new AuditReport.Coverage(
-        startedAt, all ? Optional.of(startedAt) : Optional.empty(), false, false);
+        start.time(), all ? Optional.of(until) : Optional.empty(), false, false);
   }
 
   static AuditQueries nearChangedHours(ClickHouseClient clickHouse, AuditQueries queries) {

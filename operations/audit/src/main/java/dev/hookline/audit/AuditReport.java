@@ -38,8 +38,8 @@ public record AuditReport(
    * How far an audit extends the audited time range.
    *
    * @param startedAt when the audit read the topic's offsets
-   * @param completeUntil if the audit passes, all records before this time are audited; empty if
-   *     the audit skips unaudited records
+   * @param completeUntil if the audit passes, all events accepted before this time are audited; the
+   *     epoch if no such time is known yet; empty if the audit skips unaudited records
    * @param continuous whether the worker ran it
    * @param afterGap whether Kafka had lost records that no audit had compared
    */

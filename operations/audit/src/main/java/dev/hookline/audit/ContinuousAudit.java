@@ -8,9 +8,10 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.EndMarkers;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,10 @@ import java.util.TreeMap;
  * Audits the records that the job has committed since the last passed audit, and stores the result.
  * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
  * missing.
+ *
+ * <p>The time until which the data is complete is always this process's own time just before a
+ * confirmed read of the log's ends. It is stored with the first passed audit that reaches these
+ * ends.
  *
  * <p>The table {@code audits} holds all state that must survive a restart. Two instances may audit
  * the same records, which is harmless. Not thread-safe.
@@ -35,6 +40,9 @@ public final class ContinuousAudit implements AutoCloseable {
 
   /** How many audited records of each partition are read again. Not every record has a row. */
   private static final int RECHECKED_RECORDS = 20;
+
+  /** How long an audit waits for the job to commit the ends that it has just read. */
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String HISTORY =
       """
@@ -52,6 +60,7 @@ public final class ContinuousAudit implements AutoCloseable {
   private final Sleeper sleeper;
   private final WebhookLog log;
   private final MissingRows missingRows;
+  private final EndMarkers<Instant> markers = new EndMarkers<>();
 
   /** The committed offsets at the previous poll. Their rows should be inserted by now. */
   private Map<Integer, Long> committedBefore = Map.of();
@@ -77,10 +86,7 @@ public final class ContinuousAudit implements AutoCloseable {
       int maxRecords,
       Sleeper sleeper) {
     this.connections =
-        new Connections(
-            connections.kafka(),
-            connections.flink(),
-            connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
+        connections.with(connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
     this.check = check;
     this.interval = interval;
     this.maxRecords = maxRecords;
@@ -99,10 +105,10 @@ public final class ContinuousAudit implements AutoCloseable {
     ClickHouseClient clickHouse = connections.clickHouse();
     Instant startedAt = Instant.now();
     Map<Integer, Long> committed = log.committed();
-    OffsetRanges all = log.now();
+    // Read before the ends, or another auditor could store a position beyond them in between.
     AuditPosition position = AuditPosition.read(clickHouse);
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
-    OffsetRanges inserted = position.next(all, committedBefore, maxRecords);
+    OffsetRanges inserted = position.next(log.unconfirmed(), committedBefore, maxRecords);
     committedBefore = committed;
     // After a stored failure, wait for the full interval.
     boolean due =
@@ -112,9 +118,11 @@ public final class ContinuousAudit implements AutoCloseable {
     if (!due) {
       return Optional.empty();
     }
+    OffsetRanges all = markEnds(startedAt, committed);
+    committed = awaitCommit(all);
     position = rewindIfTruncated(position, all);
     OffsetRanges offsets = nextOffsets(position, all, committed);
-    Instant until = firstUnaudited(offsets, all, startedAt);
+    Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
             startedAt,
@@ -126,6 +134,34 @@ public final class ContinuousAudit implements AutoCloseable {
             .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report);
+  }
+
+  /**
+   * Reads the log's ends, and remembers them with the time if they include every event that was
+   * accepted before it. They do not while the outbox has events, or if the job had already read
+   * beyond them.
+   */
+  private OffsetRanges markEnds(Instant time, Map<Integer, Long> committed) {
+    // The outbox comes before the log, because the relay may move an event at any time.
+    boolean isAllInKafka = !connections.outboxMayHaveEvents().getAsBoolean();
+    OffsetRanges all = log.now();
+    Map<Integer, Long> ends = all.ends();
+    boolean hasAllCommitted =
+        committed.entrySet().stream()
+            .allMatch(next -> next.getValue() <= ends.getOrDefault(next.getKey(), 0L));
+    if (isAllInKafka && hasAllCommitted) {
+      markers.add(time, all);
+    }
+    return all;
+  }
+
+  /** Returns the committed offsets once they have reached the ends, or after the timeout. */
+  private Map<Integer, Long> awaitCommit(OffsetRanges all) throws InterruptedException {
+    sleeper.pollUntil(
+        sleeper.nanoTime() + COMMIT_TIMEOUT.toNanos(),
+        CatchUp.POLL_INTERVAL,
+        () -> all.isReachedBy(log.committed()));
+    return log.committed();
   }
 
   private OffsetRanges nextOffsets(
@@ -178,21 +214,6 @@ public final class ContinuousAudit implements AutoCloseable {
     }
     differedBefore = false;
     return Optional.of(report);
-  }
-
-  /** Returns the time of the oldest record after the offsets, or {@code now} if there is none. */
-  private Instant firstUnaudited(OffsetRanges offsets, OffsetRanges all, Instant now) {
-    Map<Integer, Range> firsts = new TreeMap<>(offsets.ranges());
-    firsts.entrySet().removeIf(range -> !all.contains(range.getKey(), range.getValue().to()));
-    firsts.replaceAll((partition, range) -> new Range(range.to(), range.to() + 1));
-    List<Instant> times = new ArrayList<>(List.of(now));
-    if (!firsts.isEmpty()) {
-      log.read(
-          new OffsetRanges(firsts),
-          record -> times.add(Instant.ofEpochMilli(record.timestamp())),
-          read -> {});
-    }
-    return Collections.min(times);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.status.Completeness;
@@ -39,14 +40,47 @@ class ContinuousAuditIT extends AuditedLog {
     assertThat(reports)
         .extracting(report -> report.offsets().ranges().get(0))
         .containsExactly(new Range(0, 2), new Range(2, 4), new Range(4, 5), new Range(5, 5));
-    AuditReport.Coverage bounded = reports.get(0).coverage();
-    assertThat(bounded.completeUntil().orElseThrow())
-        .isBetween(afterB, bounded.startedAt().minusMillis(1));
+    assertThat(reports.get(0).coverage().completeUntil())
+        .as("the timestamps of the unaudited records prove nothing")
+        .contains(Instant.EPOCH);
     AuditReport.Coverage idle = reports.get(3).coverage();
     assertThat(idle.completeUntil()).contains(idle.startedAt());
     assertThat(status().figures())
         .containsEntry(Figure.AUDIT_OK, 1.0)
         .containsKey(Figure.COMPLETE_AGE_SECONDS);
+  }
+
+  @Test
+  void theTimeOfAReadOfTheEndsIsClaimedWhenTheBacklogHasReachedThem() throws Exception {
+    commit(3, 2);
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+      assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
+      commit(5, 2);
+      AuditReport.Coverage caughtUp = audit.poll().orElseThrow().coverage();
+      assertThat(caughtUp.completeUntil()).contains(caughtUp.startedAt());
+    }
+  }
+
+  @Test
+  void noTimeIsClaimedIfTheJobHasReadBeyondTheEnds() throws Exception {
+    commit(6, 2);
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+      assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
+    }
+  }
+
+  @Test
+  void noTimeIsClaimedWhileTheOutboxHasEvents() throws Exception {
+    Connections others = connections(STACK.clickHouse().httpUrl());
+    Connections waiting = new Connections(others.kafka(), others.flink(), writer(), () -> true);
+    try (ContinuousAudit audit =
+        new ContinuousAudit(waiting, Optional.empty(), Duration.ZERO, 100, new FakeSleeper())) {
+      assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
+    }
+    Audit manual =
+        new Audit(
+            waiting, Optional.empty(), Optional.empty(), TIMEOUT, new FakeSleeper(), step -> {});
+    assertThat(manual.run().coverage().completeUntil()).contains(Instant.EPOCH);
   }
 
   @Test

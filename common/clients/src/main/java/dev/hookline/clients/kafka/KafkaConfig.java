@@ -34,6 +34,9 @@ public record KafkaConfig(
   /** The timeout of one call, with its retries. */
   static final int CALL_TIMEOUT_MILLIS = 60_000;
 
+  /** Leaves a new client time to try another broker if the host of the first has vanished. */
+  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
   /** Validates the prefix. */
   public KafkaConfig {
     prefix.ifPresent(KafkaPrefix::validate);
@@ -54,10 +57,13 @@ public record KafkaConfig(
     return prefix.orElse("") + Topics.WEBHOOK_EVENTS;
   }
 
-  /** Returns the address and credentials as client properties, in a new map. */
+  /** Returns the properties that every client needs to reach the cluster, in a new map. */
   public Map<String, Object> access() {
     Map<String, Object> settings = new HashMap<>(clientProperties.properties());
     settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+    settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, KafkaAccess.METADATA_MAX_AGE_MILLIS);
+    settings.put(
+        CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, CONNECT_TIMEOUT_MILLIS);
     return settings;
   }
 

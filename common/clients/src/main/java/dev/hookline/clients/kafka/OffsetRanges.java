@@ -2,6 +2,7 @@ package dev.hookline.clients.kafka;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -61,6 +62,28 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
   public boolean contains(int partition, long offset) {
     Range range = ranges.get(partition);
     return range != null && range.contains(offset);
+  }
+
+  /** Returns the end of each partition's range. */
+  public Map<Integer, Long> ends() {
+    Map<Integer, Long> ends = new TreeMap<>();
+    ranges.forEach((partition, range) -> ends.put(partition, range.to()));
+    return ends;
+  }
+
+  /** Returns the partitions in which a reader with these next offsets has records left. */
+  public List<Integer> unreadPartitions(Map<Integer, Long> next) {
+    return ranges.entrySet().stream()
+        .filter(
+            range ->
+                next.getOrDefault(range.getKey(), range.getValue().from()) < range.getValue().to())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns whether a reader with these next offsets has read all ranges. */
+  public boolean isReachedBy(Map<Integer, Long> next) {
+    return unreadPartitions(next).isEmpty();
   }
 
   /** Returns the number of offsets in all ranges. */

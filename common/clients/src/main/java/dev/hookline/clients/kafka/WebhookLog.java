@@ -14,31 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicListing;
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the topic of accepted deliveries and the job's committed offsets. Every method throws
@@ -57,14 +48,11 @@ public final class WebhookLog implements AutoCloseable {
   /** A younger backlog is days away from its deletion. */
   private static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
-  /** A larger record is still fetched, alone. */
-  private static final int FETCH_BYTES = 4 << 20;
-
   private final String servers;
   private final String topic;
-  private final KafkaConsumer<byte[], byte[]> consumer;
-  private final Map<String, Object> adminSettings;
-  private @Nullable Admin admin;
+  private final TopicClients clients;
+
+  private List<Integer> brokersOutOfSync = List.of();
 
   /** Opens a consumer that retries each request for a minute. */
   public WebhookLog(KafkaConfig kafka) {
@@ -79,23 +67,7 @@ public final class WebhookLog implements AutoCloseable {
   private WebhookLog(KafkaConfig kafka, int callTimeoutMillis) {
     this.servers = kafka.bootstrapServers();
     this.topic = kafka.topic();
-    this.adminSettings = kafka.clientSettings();
-    adminSettings.put(ConsumerConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, callTimeoutMillis);
-    Map<String, Object> settings = new HashMap<>(adminSettings);
-    // Only for the job's offsets: the consumer assigns its own partitions, and joins no group.
-    settings.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.prefix().orElse("") + kafka.jobGroupId());
-    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
-    // an offset that retention has removed must be reported, not skipped
-    settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-    settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
-    settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, FETCH_BYTES);
-    this.consumer =
-        KafkaErrors.open(
-            servers,
-            () ->
-                new KafkaConsumer<>(
-                    settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+    this.clients = new TopicClients(kafka, callTimeoutMillis);
   }
 
   /**
@@ -106,10 +78,24 @@ public final class WebhookLog implements AutoCloseable {
    */
   public record Lag(long records, Duration age) {}
 
-  /** Returns the topic's id and current offset ranges. */
+  /**
+   * Returns the topic's id and current offset ranges. They contain every record that Kafka has
+   * acknowledged before this call: see {@link ReplicaQuorum}.
+   */
   public OffsetRanges now() {
     Map<Integer, OffsetRanges.Range> ranges = ranges();
-    return new OffsetRanges(topicId(), ranges);
+    return new OffsetRanges(clients.topicId(), ranges);
+  }
+
+  /** Like {@link #now}, and cheaper. But a deposed leader may report old ends: prove nothing. */
+  public OffsetRanges unconfirmed() {
+    Map<Integer, OffsetRanges.Range> ranges = ranges(this::leadersEnds);
+    return new OffsetRanges(clients.topicId(), ranges);
+  }
+
+  /** Returns the brokers with a replica that was not in sync at the last confirmed read. */
+  public List<Integer> brokersOutOfSync() {
+    return brokersOutOfSync;
   }
 
   /**
@@ -132,7 +118,7 @@ public final class WebhookLog implements AutoCloseable {
 
   /** Returns the names of the visible topics of deliveries that have another prefix, by id. */
   public Map<String, String> otherTopics() {
-    return await(admin().listTopics().listings()).stream()
+    return clients.topics().stream()
         .filter(
             other -> other.name().endsWith(Topics.WEBHOOK_EVENTS) && !other.name().equals(topic))
         .collect(Collectors.toMap(other -> other.topicId().toString(), TopicListing::name));
@@ -140,12 +126,13 @@ public final class WebhookLog implements AutoCloseable {
 
   /** Returns the job's committed offset for each partition. */
   public Map<Integer, Long> committed() {
-    return byPartition(request(() -> consumer.committed(partitions())), OffsetAndMetadata::offset);
+    return byPartition(
+        request(() -> consumer().committed(partitions())), OffsetAndMetadata::offset);
   }
 
   /** Returns whether the topic exists, and the job has committed one of its records. */
   public boolean jobHasReadRecords() {
-    return !request(() -> consumer.partitionsFor(topic)).isEmpty()
+    return !request(() -> consumer().partitionsFor(topic)).isEmpty()
         && committed().values().stream().anyMatch(offset -> offset > 0);
   }
 
@@ -157,9 +144,9 @@ public final class WebhookLog implements AutoCloseable {
             (number, range) ->
                 firstOffsets.put(partition(number), new OffsetAndMetadata(range.from())));
     try {
-      consumer.commitSync(firstOffsets);
+      consumer().commitSync(firstOffsets);
     } catch (KafkaException e) {
-      throw failure(e);
+      throw clients.failure(e);
     }
   }
 
@@ -173,17 +160,11 @@ public final class WebhookLog implements AutoCloseable {
 
   /** Returns whether each partition has several replicas, or the broker syncs each record. */
   public boolean survivesPowerCut() {
-    if (request(() -> consumer.partitionsFor(topic)).stream()
-        .allMatch(partition -> partition.replicas().length > 1)) {
+    if (partitionInfos().stream().allMatch(partition -> partition.replicas().length > 1)) {
       return true;
     }
-    ConfigEntry flush = topicSettings().get(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG);
+    ConfigEntry flush = clients.topicSettings().get(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG);
     return flush != null && "1".equals(flush.value());
-  }
-
-  private Config topicSettings() {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    return await(admin().describeConfigs(List.of(resource)).all()).get(resource);
   }
 
   /** Returns from when Kafka may delete the oldest unread record, if that has waited for a day. */
@@ -191,7 +172,8 @@ public final class WebhookLog implements AutoCloseable {
     if (lag.age().compareTo(EXPIRY_WARNING_AGE) < 0) {
       return Optional.empty();
     }
-    long retention = Long.parseLong(topicSettings().get(TopicConfig.RETENTION_MS_CONFIG).value());
+    long retention =
+        Long.parseLong(clients.topicSettings().get(TopicConfig.RETENTION_MS_CONFIG).value());
     return retention < 0
         ? Optional.empty()
         : Optional.of(Instant.now().minus(lag.age()).plusMillis(retention));
@@ -199,11 +181,12 @@ public final class WebhookLog implements AutoCloseable {
 
   /** Measures how far the job is behind. */
   public Lag lag() {
+    Map<Integer, OffsetRanges.Range> ranges = ranges();
     Map<Integer, Long> committed = committed();
     long records = 0;
     Instant now = Instant.now();
     Instant oldest = now;
-    for (Map.Entry<Integer, OffsetRanges.Range> entry : ranges().entrySet()) {
+    for (Map.Entry<Integer, OffsetRanges.Range> entry : ranges.entrySet()) {
       OffsetRanges.Range range = entry.getValue();
       long next = Math.max(range.from(), committed.getOrDefault(entry.getKey(), range.from()));
       if (next < range.to()) {
@@ -230,16 +213,16 @@ public final class WebhookLog implements AutoCloseable {
             .filter(partition -> range(offsets, partition).from() < range(offsets, partition).to())
             .collect(Collectors.toSet());
     try {
-      consumer.assign(partitions);
-      consumer.resume(partitions); // an earlier read has paused them
-      partitions.forEach(partition -> consumer.seek(partition, range(offsets, partition).from()));
+      consumer().assign(partitions);
+      consumer().resume(partitions); // an earlier read has paused them
+      partitions.forEach(partition -> consumer().seek(partition, range(offsets, partition).from()));
       pollToEnd(partitions, offsets, reader, progress);
     } catch (OffsetOutOfRangeException e) {
       throw HooklineException.error(
           "retention removed records while they were read: run it again (" + e.getMessage() + ")",
           e);
     } catch (KafkaException e) {
-      throw failure(e);
+      throw clients.failure(e);
     }
   }
 
@@ -260,7 +243,7 @@ public final class WebhookLog implements AutoCloseable {
     Set<TopicPartition> unfinished = new HashSet<>(partitions);
     while (!unfinished.isEmpty()) {
       long previousPosition = position(unfinished);
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+      for (ConsumerRecord<byte[], byte[]> record : consumer().poll(POLL_TIMEOUT)) {
         if (offsets.contains(record.partition(), record.offset())) {
           reader.accept(record);
           recordCount++;
@@ -276,78 +259,90 @@ public final class WebhookLog implements AutoCloseable {
       // The position reaches the end even if the last offsets hold no record.
       List<TopicPartition> finished =
           unfinished.stream()
-              .filter(partition -> consumer.position(partition) >= range(offsets, partition).to())
+              .filter(partition -> consumer().position(partition) >= range(offsets, partition).to())
               .toList();
-      consumer.pause(finished);
+      consumer().pause(finished);
       finished.forEach(unfinished::remove);
     }
   }
 
   private long position(Collection<TopicPartition> partitions) {
-    return partitions.stream().mapToLong(consumer::position).sum();
+    return partitions.stream().mapToLong(consumer()::position).sum();
   }
 
-  private String topicId() {
-    return await(admin().describeTopics(List.of(topic)).allTopicNames())
-        .get(topic)
-        .topicId()
-        .toString();
+  private KafkaConsumer<byte[], byte[]> consumer() {
+    return clients.consumer();
   }
 
-  private Admin admin() {
-    if (admin == null) {
-      admin = KafkaErrors.open(servers, () -> Admin.create(adminSettings));
+  private Map<Integer, OffsetRanges.Range> ranges() {
+    return ranges(this::confirmedEnds);
+  }
+
+  private Map<Integer, OffsetRanges.Range> ranges(Supplier<Map<Integer, Long>> ends) {
+    Map<Integer, Long> to = ends.get();
+    Map<TopicPartition, Long> from =
+        request(
+            () -> consumer().beginningOffsets(to.keySet().stream().map(this::partition).toList()));
+    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>();
+    to.forEach(
+        (number, end) ->
+            ranges.put(
+                number, new OffsetRanges.Range(Math.min(from.get(partition(number)), end), end)));
+    return ranges;
+  }
+
+  private Map<Integer, Long> leadersEnds() {
+    return byPartition(request(() -> consumer().endOffsets(partitions())), end -> end);
+  }
+
+  private Map<Integer, Long> confirmedEnds() {
+    List<PartitionInfo> partitions = partitionInfos();
+    if (partitions.stream().allMatch(partition -> partition.replicas().length == 1)) {
+      return leadersEnds(); // no other broker can become the leader
     }
-    return admin;
-  }
-
-  private <T> T await(KafkaFuture<T> response) {
+    ConfigEntry setting = clients.topicSettings().get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG);
+    int minInSync = setting == null ? 1 : Integer.parseInt(setting.value());
     try {
-      // The client's default.api.timeout.ms bounds the wait.
-      return response.get();
-    } catch (ExecutionException e) {
-      throw failure(e.getCause());
+      ReplicaQuorum.Answer answer =
+          new ReplicaQuorum(clients.settings(), partitions, minInSync).read();
+      brokersOutOfSync = answer.brokersOutOfSync();
+      clients.avoidOfflineBrokers(answer.partitions());
+      return answer.ends();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted", e);
     }
   }
 
-  private Map<Integer, OffsetRanges.Range> ranges() {
-    Set<TopicPartition> partitions = partitions();
-    Map<TopicPartition, Long> from = request(() -> consumer.beginningOffsets(partitions));
-    Map<TopicPartition, Long> to = request(() -> consumer.endOffsets(partitions));
-    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>();
-    for (TopicPartition partition : partitions) {
-      ranges.put(
-          partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
-    }
-    return ranges;
-  }
-
   private Map<Integer, OffsetAndTimestamp> firstRecordsSince(long epochMillis) {
     Map<TopicPartition, Long> times = new HashMap<>();
     partitions().forEach(partition -> times.put(partition, epochMillis));
-    return byPartition(request(() -> consumer.offsetsForTimes(times)), first -> first);
+    return byPartition(request(() -> consumer().offsetsForTimes(times)), first -> first);
   }
 
   private Instant timeOf(TopicPartition partition, long offset) {
-    consumer.assign(List.of(partition));
-    consumer.seek(partition, offset);
+    consumer().assign(List.of(partition));
+    consumer().seek(partition, offset);
     Duration timeout = Duration.ofMillis(KafkaConfig.REQUEST_TIMEOUT_MILLIS);
-    return consumer.poll(timeout).records(partition).stream()
+    return consumer().poll(timeout).records(partition).stream()
         .findFirst()
         .map(record -> Instant.ofEpochMilli(record.timestamp()))
         .orElseThrow(() -> new KafkaException("the fetch from " + partition + " timed out"));
   }
 
   private Set<TopicPartition> partitions() {
-    List<PartitionInfo> infos = request(() -> consumer.partitionsFor(topic));
+    return partitionInfos().stream()
+        .map(info -> partition(info.partition()))
+        .collect(Collectors.toSet());
+  }
+
+  private List<PartitionInfo> partitionInfos() {
+    List<PartitionInfo> infos = request(() -> consumer().partitionsFor(topic));
     if (infos.isEmpty()) {
       throw HooklineException.error(
           "Kafka at " + servers + " has no topic " + topic + ": run 'hookline migrate' first");
     }
-    return infos.stream().map(info -> partition(info.partition())).collect(Collectors.toSet());
+    return infos;
   }
 
   private TopicPartition partition(int number) {
@@ -372,19 +367,12 @@ public final class WebhookLog implements AutoCloseable {
     try {
       return call.get();
     } catch (KafkaException e) {
-      throw failure(e);
+      throw clients.failure(e);
     }
-  }
-
-  private HooklineException failure(Throwable cause) {
-    return KafkaErrors.of(servers, "reading the topic " + topic, cause);
   }
 
   @Override
   public void close() {
-    if (admin != null) {
-      admin.close(Duration.ofSeconds(1));
-    }
-    consumer.close(CloseOptions.timeout(Duration.ofSeconds(5)));
+    clients.close();
   }
 }

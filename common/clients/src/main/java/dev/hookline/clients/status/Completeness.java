@@ -162,6 +162,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
         .or(() -> status.application.lagReason(org, worker.state() == Health.State.DOWN))
         .map(reason -> warning("Data is behind", reason))
         .or(() -> concern)
+        .or(() -> status.unknownDelay.map(reason -> warning(UNKNOWN.title(), reason)))
         .orElseGet(() -> byAudit(status, org));
   }
 
@@ -191,6 +192,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
         || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= StallProbe.MAX_CHECKPOINT_AGE_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
+    }
+    if (status.delay.isPresent()) {
+      return status.delay;
     }
     if (count(status, Figure.LAG_RECORDS) > MAX_LAG_RECORDS) {
       return Optional.of(status.text(Figure.LAG_RECORDS) + " accepted events are not counted yet.");

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -26,6 +27,8 @@ public final class Status {
   ApplicationProgress.Snapshot application = ApplicationProgress.Snapshot.NONE;
   Map<String, Double> applicationFigures = Map.of();
   final List<String> viewWarnings = new ArrayList<>();
+  Optional<String> delay = Optional.empty();
+  Optional<String> unknownDelay = Optional.empty();
   Instant completeUntil = Instant.EPOCH;
   boolean clickHouseLostFiles;
   boolean typedTablesTaskHasProblem;

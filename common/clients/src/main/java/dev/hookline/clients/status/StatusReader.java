@@ -81,6 +81,9 @@ public final class StatusReader {
     }
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
     ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker);
+    if (worker.isEmpty() && kafka.isPresent()) {
+      DelayProbe.useLag(status);
+    }
     Completeness.expiryWarning(status).ifPresent(status.warnings::add);
     if (status.isUp(Component.FLINK)) {
       new SinkProbe(client).readInto(status);
@@ -129,6 +132,7 @@ public final class StatusReader {
       log.expiryOf(lag)
           .ifPresent(
               time -> status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, time.getEpochSecond()));
+      status.warnings.addAll(SyncProbe.checkReplicas(log, config.topic()));
       SyncProbe.checkTopic(log, config.topic()).ifPresent(status.warnings::add);
     } catch (HooklineException e) {
       status.warnings.add("the lag is unknown: " + e.getMessage());

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Warns of data that has one copy and is not synced to the disk. There is no warning if the user
- * may not read the settings.
+ * may not read the settings. Also warns of replicas that Kafka does not keep in sync.
  */
 final class SyncProbe {
 
@@ -40,6 +40,16 @@ final class SyncProbe {
     } catch (ClickHouseException e) {
       return Optional.empty();
     }
+  }
+
+  /** The log must have read its ends. */
+  static List<String> checkReplicas(WebhookLog log, String topic) {
+    return log.brokersOutOfSync().stream()
+        .map(
+            broker ->
+                "Kafka's broker %d is not in sync, so partitions of %s have fewer in-sync replicas than replicas, and the next failure may stop them; check the broker and its network"
+                    .formatted(broker, topic))
+        .toList();
   }
 
   static Optional<String> checkTopic(WebhookLog log, String topic) {

@@ -41,6 +41,7 @@ public final class WorkerProbe {
   void readInto(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
     status.set(Component.WORKER, health);
+    DelayProbe.askWorker(worker, status);
     if (!health.responds()) {
       return;
     }

@@ -123,6 +123,28 @@ class CompletenessTest {
         .allMatch(line -> line.contains("no checkpoint") && line.contains("(tm-1, tm-2)"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', All accepted events counted", "Stalled., Data is behind", ", Status unknown"})
+  void completeDataNeedsTheWorkersWordThatNoEventWaits(String delay, String title)
+      throws Exception {
+    try (StubServer worker = new StubServer().stub("/readyz", "ok").stub("/tasks", "[]")) {
+      Optional.ofNullable(delay).ifPresent(text -> worker.stub("/delay", text));
+      new WorkerProbe(worker.base()).readInto(status);
+    }
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"49, All accepted events counted", "50, Data is behind", ", Status unknown"})
+  void withoutAWorkerOneOldRecordIsBehind(Double seconds, String title) {
+    status.set(Figure.LAG_RECORDS, 1);
+    status.figures().compute(Figure.LAG_SECONDS, (name, old) -> seconds);
+
+    DelayProbe.useLag(status);
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
   @Test
   void deletedEventsAreNotJustBehind() {
     status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));

@@ -167,7 +167,7 @@ public record Recovery(
   private AuditReport audit(Consumer<AuditReport> beforeCheck) throws InterruptedException {
     Consumer<String> steps = step -> progress.accept("audit: " + step);
     // The server ends a query of the auditor after 10 minutes.
-    Connections asWriter = new Connections(connections.kafka(), connections.flink(), writer);
+    Connections asWriter = connections.with(writer);
     Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
     AuditReport report = new Audit(asWriter, Optional.empty(), wait, steps).run(beforeCheck);
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);

@@ -1,0 +1,170 @@
+package dev.hookline.clients.kafka;
+
+import dev.hookline.clients.HooklineException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * Reads end offsets that the cluster confirms.
+ *
+ * <p>A leader that is cut off from the other brokers does not learn that it was replaced, and keeps
+ * answering clients with its old end offsets. But at least {@code min.insync.replicas} replicas
+ * have each acknowledged record, and they know its leader. So among any {@code replicas -
+ * min.insync.replicas + 1} replicas, one names a leader that has the record. This class asks each
+ * replica for the leaders, asks those for their ends, and takes the highest.
+ */
+final class ReplicaQuorum {
+
+  /**
+   * What the brokers have answered.
+   *
+   * @param ends by partition; every record that was acknowledged before the read is below its end
+   * @param partitions the metadata of each broker that has answered
+   */
+  record Answer(Map<Integer, Long> ends, List<PartitionInfo> partitions) {
+
+    /** Returns the ids of the brokers that anyone misses in a set of in-sync replicas. */
+    List<Integer> brokersOutOfSync() {
+      Set<Integer> brokers = new TreeSet<>();
+      for (PartitionInfo partition : partitions) {
+        List<Node> inSync = List.of(partition.inSyncReplicas());
+        Stream.of(partition.replicas())
+            .filter(replica -> !inSync.contains(replica))
+            .forEach(replica -> brokers.add(replica.id()));
+      }
+      return List.copyOf(brokers);
+    }
+  }
+
+  private final Map<String, Object> settings;
+  private final List<PartitionInfo> partitions;
+  private final int minInSync;
+
+  /**
+   * Prepares a read.
+   *
+   * @param settings of a client; its {@code default.api.timeout.ms} bounds the wait
+   * @param partitions all partitions of the topic, according to any broker
+   */
+  ReplicaQuorum(Map<String, Object> settings, List<PartitionInfo> partitions, int minInSync) {
+    this.settings = settings;
+    this.partitions = partitions;
+    this.minInSync = minInSync;
+  }
+
+  /**
+   * Asks all running replicas at once, and returns as soon as enough have answered.
+   *
+   * @throws HooklineException if too few answer
+   */
+  Answer read() throws InterruptedException {
+    CompletionService<Answer> answers = new ExecutorCompletionService<>(ReplicaQuorum::start);
+    IdentityHashMap<Future<Answer>, Integer> pending = new IdentityHashMap<>();
+    Map<Integer, String> failures = new TreeMap<>();
+    for (Node broker : replicas(partitions).toList()) {
+      if (broker.isEmpty()) {
+        failures.put(broker.id(), "is offline");
+      } else {
+        pending.put(answers.submit(() -> askThrough(broker)), broker.id());
+      }
+    }
+    Set<Integer> answered = new HashSet<>();
+    Map<Integer, Long> ends = new TreeMap<>();
+    List<PartitionInfo> metadata = new ArrayList<>();
+    while (!partitions.stream().allMatch(partition -> isQuorum(answered, partition))) {
+      if (pending.isEmpty()) {
+        throw tooFew(failures);
+      }
+      Future<Answer> next = answers.take();
+      int broker = pending.remove(next);
+      try {
+        next.get().ends().forEach((partition, end) -> ends.merge(partition, end, Math::max));
+        metadata.addAll(next.get().partitions());
+        answered.add(broker);
+      } catch (ExecutionException e) {
+        failures.put(broker, "failed (" + e.getCause().getMessage() + ")");
+      }
+    }
+    return new Answer(ends, metadata);
+  }
+
+  /** Returns the brokers with a replica. One that is offline has an id, but is empty. */
+  static Stream<Node> replicas(List<PartitionInfo> partitions) {
+    return partitions.stream().flatMap(partition -> Stream.of(partition.replicas())).distinct();
+  }
+
+  static String address(Node broker) {
+    String host = broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host();
+    return host + ":" + broker.port();
+  }
+
+  /** Nobody waits for a thread whose answer is not needed. It ends after the client's timeout. */
+  private static void start(Runnable request) {
+    Thread thread = new Thread(request, "kafka-end-offsets");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private boolean isQuorum(Set<Integer> brokers, PartitionInfo partition) {
+    long count = Stream.of(partition.replicas()).map(Node::id).filter(brokers::contains).count();
+    return count > Math.max(0, partition.replicas().length - minInSync);
+  }
+
+  /**
+   * A new consumer gets its first metadata from its only bootstrap server, and later accepts no
+   * older leader epoch. So the end offsets must be its first request. An admin client would not do,
+   * because it looks up the leaders at any broker.
+   */
+  private Answer askThrough(Node broker) {
+    Map<String, Object> own = new HashMap<>(settings);
+    own.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, address(broker));
+    own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+    own.put(ConsumerConfig.ENABLE_METRICS_PUSH_CONFIG, false);
+    String topic = partitions.get(0).topic();
+    KafkaConsumer<byte[], byte[]> consumer =
+        new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    try {
+      Map<Integer, Long> ends = new TreeMap<>();
+      consumer
+          .endOffsets(
+              partitions.stream().map(info -> new TopicPartition(topic, info.partition())).toList())
+          .forEach((partition, end) -> ends.put(partition.partition(), end));
+      List<PartitionInfo> known = consumer.partitionsFor(topic);
+      if (known.size() > partitions.size()) {
+        throw new KafkaException("it knows " + known.size() + " partitions, not " + ends.size());
+      }
+      return new Answer(ends, known);
+    } finally {
+      consumer.close(CloseOptions.timeout(Duration.ZERO));
+    }
+  }
+
+  private HooklineException tooFew(Map<Integer, String> failures) {
+    List<String> reasons = new ArrayList<>();
+    failures.forEach((broker, failure) -> reasons.add("broker " + broker + " " + failure));
+    return HooklineException.error(
+        "too few replicas confirm the end offsets of the topic %s: %s; check Kafka's brokers and their network"
+            .formatted(partitions.get(0).topic(), String.join(", ", reasons)));
+  }
+}
