@@ -33,14 +33,21 @@ final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
   private static final long PERMIT_TIMEOUT_MILLIS = 100;
 
   private final Semaphore permit = new Semaphore(1);
+  private final LeaderConnections leaders;
 
   SingleFetchSplitReader(
       Properties consumer, SourceReaderContext context, KafkaSourceReaderMetrics metrics) {
     super(consumer, context, metrics);
+    leaders = new LeaderConnections(this);
   }
 
   @Override
   public RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetch() throws IOException {
+    try {
+      leaders.keepOpen();
+    } catch (WakeupException e) {
+      return new RecordsBySplits<>(Map.of(), Set.of());
+    }
     if (!tryAcquirePermit()) {
       return new RecordsBySplits<>(Map.of(), Set.of());
     }

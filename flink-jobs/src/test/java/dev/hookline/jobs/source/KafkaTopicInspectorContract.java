@@ -43,6 +43,8 @@ abstract class KafkaTopicInspectorContract {
       topic.append(1, 5);
       topic.deleteBefore(1, 2);
       Present present = (Present) inspector.describe(TIMEOUT);
+      assertThat(((Present) inspector.describeThroughReplicas(TIMEOUT)).partitions())
+          .isEqualTo(present.partitions());
       assertThat(present.id()).isEqualTo(topic.id());
       assertThat(present.partitions())
           .isEqualTo(Map.of(0, new OffsetRange(0, 0), 1, new OffsetRange(2, 5)));
