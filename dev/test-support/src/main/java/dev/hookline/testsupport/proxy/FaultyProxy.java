@@ -32,7 +32,7 @@ public final class FaultyProxy implements AutoCloseable {
   static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
   private final ServerSocket listener;
-  private final int serverPort;
+  private final InetSocketAddress target;
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
   private final Queue<OneShotFault> faults = new ConcurrentLinkedQueue<>();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -44,9 +44,9 @@ public final class FaultyProxy implements AutoCloseable {
   private volatile boolean cutting;
   private volatile Duration delay = Duration.ZERO;
 
-  private FaultyProxy(ServerSocket listener, int serverPort) {
+  private FaultyProxy(ServerSocket listener, InetSocketAddress target) {
     this.listener = listener;
-    this.serverPort = serverPort;
+    this.target = target;
   }
 
   /**
@@ -60,15 +60,21 @@ public final class FaultyProxy implements AutoCloseable {
 
   /** Opens a proxy with other sockets, such as for TLS, or on an address that containers reach. */
   public static FaultyProxy to(int port, ServerSocketFactory sockets, InetAddress address) {
+    return to(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), sockets, address);
+  }
+
+  /** Opens a proxy on an address, for a server on any host. */
+  public static FaultyProxy to(
+      InetSocketAddress target, ServerSocketFactory sockets, InetAddress address) {
     try {
       ServerSocket listener = sockets.createServerSocket(0, 50, address);
-      FaultyProxy proxy = new FaultyProxy(listener, port);
+      FaultyProxy proxy = new FaultyProxy(listener, target);
       Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listener.getLocalPort());
       accepting.setDaemon(true);
       accepting.start();
       return proxy;
     } catch (IOException e) {
-      throw new StandaloneException("cannot open a proxy for port " + port, e);
+      throw new StandaloneException("cannot open a proxy for " + target, e);
     }
   }
 
@@ -219,9 +225,7 @@ public final class FaultyProxy implements AutoCloseable {
     try {
       client.setTcpNoDelay(true);
       server.setTcpNoDelay(true);
-      server.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort),
-          CONNECT_TIMEOUT_MILLIS);
+      server.connect(target, CONNECT_TIMEOUT_MILLIS);
     } catch (IOException e) {
       closeQuietly(client);
       closeQuietly(server);

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,8 +18,9 @@ import java.util.regex.Pattern;
  * ports.properties}, {@code passwords/} and a directory for the data of each component.
  *
  * @param root absolute; created with the first file
+ * @param hosts returns the host of a component by its name
  */
-public record DataDirectory(Path root) {
+public record DataDirectory(Path root, Function<String, Host> hosts) {
   private static final Object PORTS_FILE_LOCK = new Object();
   private static final int STICKY_BIT = 1 << 9;
 
@@ -29,6 +31,16 @@ public record DataDirectory(Path root) {
 
   public DataDirectory {
     root = root.toAbsolutePath().normalize();
+  }
+
+  /** Describes a stack on this machine's loopback interface. */
+  public DataDirectory(Path root) {
+    this(root, component -> Host.LOCAL);
+  }
+
+  /** The host on which a component runs. */
+  public Host host(String component) {
+    return hosts.apply(component);
   }
 
   /**

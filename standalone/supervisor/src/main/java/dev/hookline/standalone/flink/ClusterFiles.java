@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The directory that the processes of a cluster share. It has the layout of Flink's distribution,
@@ -31,13 +32,20 @@ final class ClusterFiles {
   private final Path home;
   private final FlinkJob job;
   private final Optional<StackCredentials> tls;
+  private final Function<String, List<String>> options;
 
-  ClusterFiles(Path lib, DataDirectory directory, FlinkJob job, Optional<StackCredentials> tls) {
+  ClusterFiles(
+      Path lib,
+      DataDirectory directory,
+      FlinkJob job,
+      Optional<StackCredentials> tls,
+      Function<String, List<String>> options) {
     this.lib = lib;
     this.directory = directory;
     this.home = directory.data("flink");
     this.job = job;
     this.tls = tls;
+    this.options = options;
   }
 
   Path log(String process) {
@@ -81,17 +89,23 @@ final class ClusterFiles {
   /**
    * Starts the JobManager with the newest state of its job.
    *
+   * @param ha whether it is one of several JobManagers
    * @param memory the JVM's memory options
    * @param settings Flink settings, as {@code -D} arguments
    */
-  ChildProcess startJobManager(String process, List<String> memory, List<String> settings) {
+  ChildProcess startJobManager(
+      String process, boolean ha, List<String> memory, List<String> settings) {
     JavaServer server = server(process);
     List<String> command = new ArrayList<>();
     command.addAll(List.of("bash", home.resolve("conf").resolve(START).toString()));
+    if (ha) {
+      command.add("--ha");
+    }
     command.add(home.resolve("state").toString());
     command.addAll(server.jvmOptions(jvm(memory)));
     command.addAll(List.of("--", "--job-classname", job.main()));
     command.addAll(settings);
+    command.addAll(options.apply(process));
     // Without the dashes Flink would take a job's --config for the start of --configDir.
     command.add("--");
     command.addAll(job.args());
@@ -102,6 +116,7 @@ final class ClusterFiles {
   ChildProcess startTaskManager(String process, List<String> memory, List<String> settings) {
     List<String> args = new ArrayList<>(List.of("--configDir", home.resolve("conf").toString()));
     args.addAll(settings);
+    args.addAll(options.apply(process));
     return server(process)
         .start(
             jvm(memory),

@@ -4,6 +4,7 @@ import dev.hookline.clients.HttpCredentials;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.config.StackCredentials;
+import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -27,14 +29,22 @@ public final class FlinkCluster extends ProcessGroup {
   private final ClusterFiles files;
   private final Map<String, Object> config;
   private final FlinkClient rest;
-  private final JobManager jobManager;
+  private final Urls urls;
+  private final List<JobManager> jobManagers;
   private final List<TaskManager> taskManagers;
 
   private FlinkCluster(Builder options, int restPort, int rpcPort) {
-    String url = (options.tls.isPresent() ? "https" : "http") + "://127.0.0.1:" + restPort;
-    options.tls.ifPresent(tls -> HttpCredentials.useCertificate(URI.create(url), tls));
-    this.rest = new FlinkClient(URI.create(url));
-    this.files = new ClusterFiles(options.lib, options.directory, options.job, options.tls);
+    List<String> names =
+        options.standby
+            ? List.of(JobManager.NAME, JobManager.NAME + "-2")
+            : List.of(JobManager.NAME);
+    this.urls = new Urls(names.stream().map(name -> options.url(name, restPort)).toList());
+    options.tls.ifPresent(
+        tls -> urls.all().forEach(url -> HttpCredentials.useCertificate(url, tls)));
+    this.rest = new FlinkClient(urls);
+    this.files =
+        new ClusterFiles(
+            options.lib, options.directory, options.job, options.tls, options.flinkOptions);
     // Frequent heartbeats cost CPU, and only help if another TaskManager can take over at once.
     Duration heartbeatInterval = Duration.ofMillis(options.taskManagers > 1 ? 500 : 2_500);
     this.config =
@@ -53,10 +63,14 @@ public final class FlinkCluster extends ProcessGroup {
             heartbeatInterval.toMillis(),
             "heartbeatTimeoutMs",
             heartbeatInterval.plus(options.heartbeatTimeout).toMillis());
-    this.jobManager = new JobManager(files, url, rest);
+    this.jobManagers =
+        names.stream()
+            .map(name -> new JobManager(files, name, options.url(name, restPort), options.standby))
+            .toList();
     this.taskManagers =
         IntStream.rangeClosed(1, options.taskManagers)
-            .mapToObj(n -> new TaskManager(files, "tm-" + n, url, rest, jobManager::isAlive))
+            .mapToObj(
+                n -> new TaskManager(files, "tm-" + n, urls.toString(), rest, this::hasJobManager))
             .toList();
   }
 
@@ -69,8 +83,18 @@ public final class FlinkCluster extends ProcessGroup {
     return rest;
   }
 
+  /** The first JobManager. With a standby it need not be the leader. */
   public ManagedService jobManager() {
-    return jobManager;
+    return jobManagers.get(0);
+  }
+
+  /** The JobManager and any standby. */
+  public List<ManagedService> jobManagers() {
+    return List.copyOf(jobManagers);
+  }
+
+  private boolean hasJobManager() {
+    return jobManagers.stream().anyMatch(ManagedService::isAlive);
   }
 
   /**
@@ -110,15 +134,15 @@ public final class FlinkCluster extends ProcessGroup {
     return "flink";
   }
 
-  /** Whether the JobManager and at least one TaskManager run. */
+  /** Whether a JobManager and at least one TaskManager run. */
   @Override
   public boolean isAlive() {
-    return jobManager.isAlive() && taskManagers.stream().anyMatch(ManagedService::isAlive);
+    return hasJobManager() && taskManagers.stream().anyMatch(ManagedService::isAlive);
   }
 
   @Override
   public String endpoint() {
-    return jobManager.endpoint();
+    return urls.toString();
   }
 
   @Override
@@ -128,7 +152,7 @@ public final class FlinkCluster extends ProcessGroup {
 
   @Override
   public List<ProcessService> members() {
-    List<ProcessService> members = new ArrayList<>(List.of(jobManager));
+    List<ProcessService> members = new ArrayList<>(jobManagers);
     members.addAll(taskManagers);
     return members;
   }
@@ -143,6 +167,8 @@ public final class FlinkCluster extends ProcessGroup {
     private int restPort;
     private Duration heartbeatTimeout = Duration.ofMillis(4_500);
     private int taskManagers = 1;
+    private boolean standby;
+    private Function<String, List<String>> flinkOptions = process -> List.of();
     private Optional<StackCredentials> tls = Optional.empty();
 
     private Builder(Path lib, DataDirectory directory, FlinkJob job) {
@@ -177,6 +203,23 @@ public final class FlinkCluster extends ProcessGroup {
     public Builder taskManagers(int count) {
       this.taskManagers = count;
       return this;
+    }
+
+    /**
+     * Adds a second JobManager, which needs another host than the first.
+     *
+     * @param options returns the {@code -D} arguments of a process by its name, which must set its
+     *     address and Flink's high availability
+     */
+    public Builder standby(Function<String, List<String>> options) {
+      this.standby = true;
+      this.flinkOptions = options;
+      return this;
+    }
+
+    private URI url(String jobManager, int port) {
+      String scheme = tls.isPresent() ? "https" : "http";
+      return URI.create(scheme + "://" + directory.host(jobManager).address() + ":" + port);
     }
 
     /**

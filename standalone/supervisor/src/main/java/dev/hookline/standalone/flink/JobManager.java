@@ -3,20 +3,23 @@ package dev.hookline.standalone.flink;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.ProcessService;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The JobManager of a cluster in application mode. */
+/** A JobManager of a cluster in application mode. */
 final class JobManager extends ProcessService {
-  private static final String NAME = "flink-jobmanager";
+  static final String NAME = "flink-jobmanager";
 
   private final ClusterFiles files;
   private final FlinkClient rest;
+  private final boolean ha;
 
-  JobManager(ClusterFiles files, String url, FlinkClient rest) {
-    super(NAME, url, files.log(NAME));
+  JobManager(ClusterFiles files, String name, URI url, boolean ha) {
+    super(name, url.toString(), files.log(name));
     this.files = files;
-    this.rest = rest;
+    this.rest = new FlinkClient(url);
+    this.ha = ha;
   }
 
   @Override
@@ -24,6 +27,7 @@ final class JobManager extends ProcessService {
     Path temp = files.freshTemp(name());
     return files.startJobManager(
         name(),
+        ha,
         List.of(
             "-Xms64m",
             "-Xmx256m",

@@ -55,7 +55,12 @@ public final class ServerGroup implements AutoCloseable {
    * @param dist the distribution, with {@code lib/kafka} and {@code lib/flink}
    */
   public static Builder builder(Path data, Path dist) {
-    return new Builder(data, dist);
+    return builder(new DataDirectory(data), dist);
+  }
+
+  /** Like {@link #builder(Path, Path)}, for servers on the directory's hosts. */
+  public static Builder builder(DataDirectory directory, Path dist) {
+    return new Builder(directory, dist);
   }
 
   public DataDirectory directory() {
@@ -215,8 +220,8 @@ public final class ServerGroup implements AutoCloseable {
     private Consumer<String> progress = System.err::println;
     private UnaryOperator<KafkaBroker.Builder> broker = UnaryOperator.identity();
 
-    private Builder(Path data, Path dist) {
-      this.directory = new DataDirectory(data);
+    private Builder(DataDirectory directory, Path dist) {
+      this.directory = directory;
       this.dist = dist.toAbsolutePath();
       this.backups = directory.backups().toString();
     }

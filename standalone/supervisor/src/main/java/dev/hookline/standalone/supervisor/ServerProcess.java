@@ -1,6 +1,7 @@
 package dev.hookline.standalone.supervisor;
 
 import dev.hookline.clients.status.Health;
+import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
@@ -66,16 +67,23 @@ public final class ServerProcess extends ProcessService {
 
   private final Program program;
   private final Launch launch;
+  private final Host host;
 
-  private ServerProcess(Program program, Launch launch) {
+  private ServerProcess(Program program, Launch launch, Host host) {
     super(launch.name(), launch.endpoint(), launch.log());
     this.program = program;
     this.launch = launch;
+    this.host = host;
   }
 
   /** Starts a server and waits until its health check passes. */
   public static ServerProcess start(Program program, Launch launch) {
-    ServerProcess server = new ServerProcess(program, launch);
+    return start(program, launch, Host.LOCAL);
+  }
+
+  /** Like {@link #start(Program, Launch)}, on any host. */
+  public static ServerProcess start(Program program, Launch launch, Host host) {
+    ServerProcess server = new ServerProcess(program, launch, host);
     server.begin();
     return server;
   }
@@ -95,7 +103,7 @@ public final class ServerProcess extends ProcessService {
             program.mainClass,
             "--config",
             launch.config().toString());
-    return ChildProcess.builder(name(), command)
+    return ChildProcess.builder(name(), host.command(command))
         .environment(launch.environment())
         .log(log())
         .start();

@@ -2,6 +2,7 @@ package dev.hookline.standalone.servers.clickhouse;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -43,6 +44,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private static final long MAX_ANALYST_MEMORY_BYTES = 4_000_000_000L;
 
   private final Path directory;
+  private final Host host;
   private final int port;
   private final Path library;
   private final BackupAccess backups;
@@ -60,10 +62,11 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
       String backups,
       boolean forTests,
       boolean sync) {
-    super(NAME, "http://127.0.0.1:" + port, log.toAbsolutePath());
+    super(NAME, "http://" + stack.host(NAME).address() + ":" + port, log.toAbsolutePath());
     Password.prepareAll(stack, Map.of());
     UsersXml.USERS.forEach(user -> passwords.put(user, user.read(stack)));
     this.directory = directory.toAbsolutePath();
+    this.host = stack.host(NAME);
     this.port = port;
     this.backups = new BackupAccess(backups);
     this.library = ChdbLibrary.fetch();
@@ -218,7 +221,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     }
     Template.write(
         "clickhouse/config.xml",
-        Map.of("port", port, "backups", backups.xml(), "sync", sync ? 1 : 0),
+        Map.of(
+            "host", host.address(), "port", port, "backups", backups.xml(), "sync", sync ? 1 : 0),
         conf.resolve("config.xml"));
     Template.write("clickhouse/workloads.sql", Map.of(), conf.resolve("workloads.sql"));
   }
@@ -232,9 +236,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   private List<String> command() {
     // The engine can read its own environment, so it inherits no variable with a secret.
-    List<String> command =
-        new ArrayList<>(
-            List.of("env", "-i", "TZ=UTC", "LC_ALL=C.UTF-8", Jvm.installedJava().toString()));
+    List<String> command = new ArrayList<>(List.of("env", "-i", "TZ=UTC", "LC_ALL=C.UTF-8"));
+    command.addAll(host.command(List.of(Jvm.installedJava().toString())));
     command.addAll(Jvm.options());
     Collections.addAll(
         command,

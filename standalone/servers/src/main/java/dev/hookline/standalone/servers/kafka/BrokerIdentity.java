@@ -9,25 +9,25 @@ import java.util.stream.Collectors;
  *
  * @param brokerName the name of its process and directory
  * @param node its node id
- * @param controllerPorts the ports of all controllers by node id; empty for a single broker
+ * @param controllers the host and port of all controllers by node id; empty for a single broker
  */
-record BrokerIdentity(String brokerName, int node, Map<Integer, Integer> controllerPorts) {
+record BrokerIdentity(String brokerName, int node, Map<Integer, String> controllers) {
   static BrokerIdentity singleBroker() {
     return new BrokerIdentity("kafka", 1, Map.of());
   }
 
   /** The values for server.properties. */
-  Map<String, Object> settings(Map<Integer, Integer> controllers) {
-    int members = controllers.size();
+  Map<String, Object> settings(Map<Integer, String> voters) {
+    int members = voters.size();
     return Map.of(
         "nodeId",
         node,
-        "controllerPort",
-        controllers.get(node),
+        "controller",
+        voters.get(node),
         "voters",
-        new TreeMap<>(controllers)
+        new TreeMap<>(voters)
             .entrySet().stream()
-                .map(controller -> controller.getKey() + "@127.0.0.1:" + controller.getValue())
+                .map(controller -> controller.getKey() + "@" + controller.getValue())
                 .collect(Collectors.joining(",")),
         "replicas",
         members,

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -27,12 +26,11 @@ final class BrokerProbe {
 
   private BrokerProbe() {}
 
-  /** Whether the broker on 127.0.0.1 knows an unfenced broker. The password may be empty. */
-  static boolean isUnfenced(int port, String password) {
+  /** Whether the broker knows an unfenced broker. The password may be empty. */
+  static boolean isUnfenced(String host, int port, String password) {
     try (Socket socket = new Socket()) {
       socket.setSoTimeout(READ_TIMEOUT_MILLIS);
-      socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
       if (!password.isEmpty()) {
         // After a failed login the broker closes the connection.
         exchange(socket, SASL_HANDSHAKE, 1, string("PLAIN"));

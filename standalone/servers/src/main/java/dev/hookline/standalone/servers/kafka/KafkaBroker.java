@@ -25,6 +25,7 @@ public final class KafkaBroker extends ProcessService {
 
   private final JavaServer jvm;
   private final int heapMib;
+  private final String host;
   private final int port;
   private final String password;
   private final String clusterId;
@@ -32,20 +33,21 @@ public final class KafkaBroker extends ProcessService {
   private final Path logDirs;
 
   private KafkaBroker(Builder options, String name, int port) {
-    super(name, "127.0.0.1:" + port, options.directory.log(name));
+    super(name, options.host() + ":" + port, options.directory.log(name));
     DataDirectory directory = options.directory;
     BrokerIdentity identity = options.identity;
     this.jvm = new JavaServer(name(), options.lib, directory, directory.data(name()));
     this.heapMib = options.heapMib;
+    this.host = options.host();
     this.port = port;
     // Brokers with the same directory are one cluster. An id has 22 characters of Base64.
     UUID directoryHash = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
     this.clusterId = directoryHash.toString().replace("-", "").substring(0, 22);
     this.logDirs = directory.data(name()).resolve("data");
-    Map<Integer, Integer> controllers =
-        identity.controllerPorts().isEmpty()
-            ? Map.of(identity.node(), directory.choosePort("kafka-controller", 0))
-            : identity.controllerPorts();
+    Map<Integer, String> controllers =
+        identity.controllers().isEmpty()
+            ? Map.of(identity.node(), host + ":" + directory.choosePort("kafka-controller", 0))
+            : identity.controllers();
     Map<String, Object> values = new HashMap<>(identity.settings(controllers));
     values.put("listeners", options.listeners(port, "127.0.0.1", options.proxiedPort));
     values.put(
@@ -54,7 +56,8 @@ public final class KafkaBroker extends ProcessService {
     this.password = options.password;
     String login = password.isEmpty() ? "" : BrokerLogin.brokerProperties(password);
     this.config = directory.data(name()).resolve("server.properties");
-    PrivateFile.write(config, Template.render("kafka/server.properties", values) + login);
+    PrivateFile.write(
+        config, Template.render("kafka/server.properties", values) + options.overrides + login);
   }
 
   /** Escapes a value for a properties file, which Kafka reads as ISO 8859-1. */
@@ -95,7 +98,7 @@ public final class KafkaBroker extends ProcessService {
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
         "a response from the broker on port " + port,
-        () -> BrokerProbe.isUnfenced(port, password),
+        () -> BrokerProbe.isUnfenced(host, port, password),
         START_TIMEOUT);
   }
 
@@ -126,6 +129,7 @@ public final class KafkaBroker extends ProcessService {
     private int port;
     private int heapMib = 256;
     private String password = "";
+    private String overrides = "";
     private int proxiedPort;
     private String advertisedHost = "127.0.0.1";
     private int advertisedPort;
@@ -177,13 +181,24 @@ public final class KafkaBroker extends ProcessService {
       return this;
     }
 
+    Builder overrides(String properties) {
+      this.overrides = properties;
+      return this;
+    }
+
+    private String host() {
+      return directory.host(identity.brokerName()).address();
+    }
+
     KafkaBroker prepare() {
       String name = identity.brokerName();
       return new KafkaBroker(this, name, directory.choosePort(name, port));
     }
 
     private String listeners(int clientPort, String proxyHost, int proxyPort) {
-      return "PLAINTEXT://127.0.0.1:"
+      return "PLAINTEXT://"
+          + host()
+          + ":"
           + clientPort
           + (proxiedPort == 0 ? "" : ",PROXIED://" + proxyHost + ":" + proxyPort);
     }

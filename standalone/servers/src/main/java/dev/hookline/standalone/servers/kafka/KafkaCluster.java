@@ -31,9 +31,15 @@ public final class KafkaCluster extends ProcessGroup {
    * @throws StandaloneException if a broker does not become ready
    */
   public static KafkaCluster start(Path lib, DataDirectory directory) {
-    TreeMap<Integer, Integer> controllers = new TreeMap<>();
+    return start(lib, directory, "");
+  }
+
+  /** Like {@link #start(Path, DataDirectory)}, with lines that override server.properties. */
+  public static KafkaCluster start(Path lib, DataDirectory directory, String overrides) {
+    TreeMap<Integer, String> controllers = new TreeMap<>();
     for (int node = 1; node <= SIZE; node++) {
-      controllers.put(node, directory.choosePort("kafka-controller-" + node, 0));
+      String host = directory.host("kafka-" + node).address();
+      controllers.put(node, host + ":" + directory.choosePort("kafka-controller-" + node, 0));
     }
     KafkaCluster cluster =
         new KafkaCluster(
@@ -42,6 +48,7 @@ public final class KafkaCluster extends ProcessGroup {
                     node ->
                         KafkaBroker.builder(lib, directory)
                             .heapMib(HEAP_MIB)
+                            .overrides(overrides)
                             .identity(new BrokerIdentity("kafka-" + node, node, controllers))
                             .prepare())
                 .toList());

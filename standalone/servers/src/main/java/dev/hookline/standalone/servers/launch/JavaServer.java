@@ -71,7 +71,7 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
 
   /** As {@link #start}, by a command that starts the JVM with {@link #jvmOptions}. */
   public ChildProcess run(List<String> command, Map<String, String> environment) {
-    return ChildProcess.builder(name, command)
+    return ChildProcess.builder(name, directory.host(name).command(command))
         .environment(environment)
         .workingDirectory(home)
         .log(directory.output(name))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.launch.Template;
@@ -11,7 +12,6 @@ import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.servers.process.ProcessService;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -34,7 +34,10 @@ public final class RedisServer extends ProcessService {
   private final boolean hasPassword;
 
   private RedisServer(DataDirectory directory, int port, RedisProgram program, String password) {
-    super("redis", "redis://127.0.0.1:" + port, directory.log("redis"));
+    super(
+        "redis",
+        "redis://" + directory.host("redis").address() + ":" + port,
+        directory.log("redis"));
     this.directory = directory;
     this.port = port;
     this.program = program;
@@ -43,7 +46,15 @@ public final class RedisServer extends ProcessService {
     this.config =
         Template.write(
             "redis/redis.conf",
-            Map.of("port", port, "dataDir", directory.data(name()), "credentials", credentials),
+            Map.of(
+                "host",
+                host().address(),
+                "port",
+                port,
+                "dataDir",
+                directory.data(name()),
+                "credentials",
+                credentials),
             directory.data(name()).resolve("redis.conf"));
   }
 
@@ -87,7 +98,8 @@ public final class RedisServer extends ProcessService {
 
   @Override
   protected ChildProcess launch() {
-    return ChildProcess.builder(name(), List.of(program.executable().toString(), config.toString()))
+    List<String> command = List.of(program.executable().toString(), config.toString());
+    return ChildProcess.builder(name(), host().command(command))
         .environment(program.environment())
         .workingDirectory(directory.data(name()))
         .log(log())
@@ -100,12 +112,15 @@ public final class RedisServer extends ProcessService {
     started.awaitReady("a response to PING on port " + port, this::ping, START_TIMEOUT);
   }
 
+  private Host host() {
+    return directory.host(name());
+  }
+
   private boolean ping() {
     String expected = hasPassword ? "-NOAUTH" : "+PONG";
     try (Socket socket = new Socket()) {
       socket.setSoTimeout(PING_TIMEOUT_MILLIS);
-      socket.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PING_TIMEOUT_MILLIS);
+      socket.connect(new InetSocketAddress(host().address(), port), PING_TIMEOUT_MILLIS);
       socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
       return new String(socket.getInputStream().readNBytes(expected.length()), US_ASCII)
           .equals(expected);

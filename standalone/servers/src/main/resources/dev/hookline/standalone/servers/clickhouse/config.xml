@@ -1,6 +1,6 @@
 <!-- The embedded ClickHouse. Written at every start. -->
 <clickhouse>
-  <listen_host>127.0.0.1</listen_host>
+  <listen_host>{{host}}</listen_host>
   <http_port>{{port}}</http_port>
   <users_config>users.xml</users_config>
   <backups>{{backups}}</backups>
