@@ -1,5 +1,6 @@
 package dev.hookline.chaos;
 
+import dev.hookline.chaos.hosts.PrivateNetwork;
 import dev.hookline.chaos.mutants.Mutants;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.run.ChaosReport;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,7 +66,13 @@ public final class ChaosMain implements Callable<Integer> {
       description =
           "Only these kinds of fault (default: all that lose no data): ${COMPLETION-CANDIDATES}.",
       completionCandidates = Labels.class)
-  private List<String> faults = FaultKinds.DEFAULTS.stream().map(FaultKind::label).toList();
+  private List<String> faults = List.of();
+
+  @Option(
+      names = "--hosts",
+      description =
+          "Run each process on a network namespace, with partitions and wrong clocks. Needs root and nftables.")
+  private boolean hosts;
 
   @Option(names = "--mutants", description = "Test the checkers on broken versions of the product.")
   private boolean mutants;
@@ -105,12 +113,15 @@ public final class ChaosMain implements Callable<Integer> {
       rejectOptionsOfSchedules();
     }
     ChaosSettings settings = settings();
+    if (hosts && !PrivateNetwork.isEntered()) {
+      return runInPrivateNetwork();
+    }
     DirectoryLock lock = lock(settings.directory());
     try (lock) {
       ChaosReport report =
           mutants
               ? runMutants(settings)
-              : new ChaosRun(settings, next -> Schedule.of(next, settings.kinds()), this::progress)
+              : new ChaosRun(settings, next -> schedule(next, settings.kinds()), this::progress)
                   .run(this::save);
       save(report);
       spec.commandLine().getOut().println(json ? report.json() : report.text().stripTrailing());
@@ -118,8 +129,23 @@ public final class ChaosMain implements Callable<Integer> {
     }
   }
 
+  private Schedule schedule(long scheduleSeed, List<FaultKind> kinds) {
+    return hosts ? Schedule.onHosts(scheduleSeed, kinds) : Schedule.of(scheduleSeed, kinds);
+  }
+
+  /** Runs this command again in a JVM that may create hosts, and returns its exit code. */
+  private int runInPrivateNetwork() throws IOException, InterruptedException {
+    List<String> arguments = spec.commandLine().getParseResult().originalArgs();
+    try {
+      List<String> command = PrivateNetwork.command(ChaosMain.class, arguments, this::progress);
+      return new ProcessBuilder(command).inheritIO().start().waitFor();
+    } catch (StandaloneException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
   private void rejectOptionsOfSchedules() {
-    for (String option : List.of("--schedules", "--minutes", "--faults")) {
+    for (String option : List.of("--schedules", "--minutes", "--faults", "--hosts")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw HooklineException.error(
             "--mutants runs no schedule; remove " + option + " or --mutants");
@@ -169,7 +195,10 @@ public final class ChaosMain implements Callable<Integer> {
         seed,
         Objects.requireNonNullElse(schedules, minutes == null ? 3 : MAX_SCHEDULES),
         Optional.ofNullable(minutes).map(Duration::ofMinutes),
-        faults.stream().map(ChaosMain::kind).distinct().toList(),
+        faults.isEmpty()
+            ? FaultKinds.defaults(hosts)
+            : faults.stream().map(this::kind).distinct().toList(),
+        hosts,
         root,
         dist.toAbsolutePath(),
         root.resolve("target/chaos"));
@@ -181,11 +210,15 @@ public final class ChaosMain implements Callable<Integer> {
     }
   }
 
-  private static FaultKind kind(String label) {
-    for (FaultKind kind : FaultKinds.ALL) {
+  private FaultKind kind(String label) {
+    for (FaultKind kind : hosts ? FaultKinds.ON_HOSTS : FaultKinds.ALL) {
       if (kind.label().equals(label)) {
         return kind;
       }
+    }
+    if (new Labels().contains(label)) {
+      throw HooklineException.error(
+          label + (hosts ? " does not run on hosts; remove it or --hosts" : " needs --hosts"));
     }
     throw HooklineException.error(
         "unknown fault '" + label + "'; use one of " + String.join(", ", new Labels()));
@@ -196,7 +229,11 @@ public final class ChaosMain implements Callable<Integer> {
     private static final long serialVersionUID = 1L;
 
     Labels() {
-      super(FaultKinds.ALL.stream().map(FaultKind::label).toList());
+      super(
+          Stream.concat(FaultKinds.ALL.stream(), FaultKinds.ON_HOSTS.stream())
+              .map(FaultKind::label)
+              .distinct()
+              .toList());
     }
   }
 }

@@ -34,6 +34,8 @@ class ChaosMainTest {
           --schedules=0            | --schedules must be 1 to 10000; got 0
           --minutes=-1             | --minutes must be 1 to 10080; got -1
           --seed=x                 | --seed
+          --faults=isolate-broker  | isolate-broker needs --hosts
+          --hosts --faults=cut-kafka | cut-kafka does not run on hosts
           --nonsense               | --nonsense
           --mutants --schedules=2  | --mutants runs no schedule; remove --schedules
           --minutes=1 --mutants    | --mutants runs no schedule; remove --minutes

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Checks a row's times against the history. The row must have been received during an attempt that
  * can have delivered it. Its hour and lateness follow from the time of receipt. Senders and
- * gateways share a clock.
+ * gateways share a clock, except during a {@link WrongClock}.
  */
 final class RowTimes {
 

@@ -73,13 +73,18 @@ abstract class DataLossInjector implements FaultInjector {
     written = stack.sql().text(WRITTEN, "TSVRaw").lines().toList();
   }
 
+  /** Records that the data is lost from now on. */
+  final void recordLoss() {
+    lostAt = Instant.now();
+  }
+
   /** Deletes a directory of the stack, whose process must be dead. */
   final void delete(String directory) throws FaultHadNoEffectException, IOException {
     Path path = stack.directory().data(directory);
     if (!Files.isDirectory(path)) {
       throw new FaultHadNoEffectException(path + " does not exist");
     }
-    lostAt = Instant.now();
+    recordLoss();
     FileTree.delete(path);
   }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param choice a random number that selects among processes, tables and sizes
  * @param delay the earliest start, from the start of the traffic
- * @param duration at most 20 s; one-shot faults ignore it
+ * @param duration at most 20 s, unless the kind is long; one-shot faults ignore it
  */
 public record Fault(FaultKind kind, int choice, Duration delay, Duration duration) {
 
@@ -15,7 +15,7 @@ public record Fault(FaultKind kind, int choice, Duration delay, Duration duratio
 
   /** Validates the duration, on which the checkers' tolerances depend. */
   public Fault {
-    if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
+    if (duration.isNegative() || (duration.compareTo(MAX_DURATION) > 0 && !kind.isLong())) {
       throw new IllegalArgumentException("duration must be 0 to 20 s; got " + duration);
     }
   }

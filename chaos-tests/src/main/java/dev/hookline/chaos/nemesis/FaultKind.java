@@ -4,14 +4,15 @@ import java.util.Collections;
 import java.util.Set;
 
 /** A kind of fault, which is either the pipeline's or a plugin's. */
-public sealed interface FaultKind permits PipelineFault, PluginFault {
+public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault {
 
   /** The stack that a kind needs. */
   enum Requirement {
     ANY,
     ONE_BROKER,
     THREE_BROKERS,
-    SMALL_DISK
+    SMALL_DISK,
+    HOSTS
   }
 
   /** Returns the name in commands and reports, such as {@code kill-kafka}. */
@@ -32,6 +33,11 @@ public sealed interface FaultKind permits PipelineFault, PluginFault {
 
   /** Returns whether a component loses its data, so that only the product's recovery heals it. */
   default boolean losesData() {
+    return false;
+  }
+
+  /** Returns whether this kind lasts until a stall must have been reported. */
+  default boolean isLong() {
     return false;
   }
 

@@ -27,6 +27,9 @@ final class InjectorFactory {
     if (fault.kind() instanceof PluginFault added) {
       return added.injector().apply(stack);
     }
+    if (fault.kind() instanceof HostFault kind) {
+      return new HostInjectorFactory(stack, losses).create(kind, fault);
+    }
     // Kinds such as kill-kafka end with the name of their component.
     String component = fault.kind().label().replaceFirst(".*-", "");
     int gateway = 1 + fault.choose(ChaosStack.GATEWAYS);
@@ -83,7 +86,7 @@ final class InjectorFactory {
       case "redis" -> ProcessSelector.of(stack.redis());
       case "clickhouse" -> ProcessSelector.of(stack.clickHouse());
       case "taskmanager" -> ProcessSelector.activeTaskManager(stack);
-      case "jobmanager" -> ProcessSelector.of(stack.job().cluster().jobManager());
+      case "jobmanager" -> ProcessSelector.leadingJobManager(stack);
       default -> throw new IllegalArgumentException("unknown component " + component);
     };
   }

@@ -19,6 +19,11 @@ interface ProcessSelector {
     };
   }
 
+  /** Selects the leading JobManager, which must be running. */
+  static ProcessSelector leadingJobManager(ChaosStack stack) {
+    return () -> of(Await.value("a leading JobManager", stack.job()::leader)).select();
+  }
+
   /** Waits until all tasks of the job run, and selects a TaskManager that has one. */
   static ProcessSelector activeTaskManager(ChaosStack stack) {
     FlinkClient flink = stack.flink();

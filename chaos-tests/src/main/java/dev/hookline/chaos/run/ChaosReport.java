@@ -60,6 +60,7 @@ public final class ChaosReport {
   private StatusCounts status = StatusCounts.NONE;
   @JsonIgnore private final Map<Counter, Long> violations = new LinkedHashMap<>();
   private final Map<String, List<Double>> recoverySeconds = new TreeMap<>();
+  private final Map<String, List<Double>> rowsFlowSeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
   private final MutantCounts mutants = new MutantCounts();
   private final Map<String, String> skipped = new TreeMap<>();
@@ -115,6 +116,8 @@ public final class ChaosReport {
     violations.replaceAll((counter, count) -> count + result.countViolations(counter.checker()));
     result.recoverySeconds.forEach(
         (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new ArrayList<>()).add(time));
+    result.rowsFlowSeconds.forEach(
+        (kind, time) -> rowsFlowSeconds.computeIfAbsent(kind, k -> new ArrayList<>()).add(time));
     result.restarted.forEach(process -> restarted.merge(process, 1, Integer::sum));
     for (Violation violation : result.violations.stream().limit(MAX_FINDINGS).toList()) {
       String text = violation.subject() + ": " + violation.text();
@@ -165,6 +168,8 @@ public final class ChaosReport {
     ObjectNode json = JSON.valueToTree(this);
     ObjectNode recovery = json.putObject("recovery_seconds");
     recoverySeconds.forEach((kind, seconds) -> recovery.set(kind, summary(seconds)));
+    ObjectNode rowsFlow = json.putObject("rows_flow_seconds");
+    rowsFlowSeconds.forEach((kind, seconds) -> rowsFlow.set(kind, summary(seconds)));
     violations.forEach((counter, count) -> json.put(counter.field(), count));
     return json.toPrettyString();
   }
@@ -213,6 +218,9 @@ public final class ChaosReport {
       violations.forEach((counter, count) -> counts.add(count + " " + counter.label()));
       text.format("violations %s%n", counts);
     }
+    rowsFlowSeconds.forEach(
+        (kind, seconds) ->
+            text.format("rows flow  at most %.0f s after %s%n", Collections.max(seconds), kind));
     skipped.forEach((kind, reason) -> text.format("skipped    %s: %s%n", kind, reason));
     failures.forEach(finding -> text.format("%s", finding.line("FAILED")));
     inconclusive.forEach(finding -> text.format("%s", finding.line("INCONCLUSIVE")));

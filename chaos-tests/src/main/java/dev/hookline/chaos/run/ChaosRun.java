@@ -104,7 +104,13 @@ public final class ChaosRun {
   private void startStack(Schedule schedule, boolean smallDisk, Consumer<String> log) {
     Path directory = settings.directory().resolve(Long.toString(schedule.seed()));
     plan =
-        new StackPlan(settings.dist(), settings.root(), directory, schedule.brokers(), smallDisk);
+        new StackPlan(
+            settings.dist(),
+            settings.root(),
+            directory,
+            schedule.brokers(),
+            smallDisk,
+            settings.hosts());
     delete(directory);
     stack = MonitoredStack.start(plan, log);
     firstSeed = schedule.seed();

@@ -11,6 +11,7 @@ import java.util.Optional;
  *
  * @param seed the seed of the first schedule; the following ones count up
  * @param maxDuration no schedule starts after this time
+ * @param hosts whether each process has a host of its own
  * @param root the checkout
  * @param dist the built distribution
  * @param directory holds the stacks and the failure dumps
@@ -20,15 +21,22 @@ public record ChaosSettings(
     int schedules,
     Optional<Duration> maxDuration,
     List<FaultKind> kinds,
+    boolean hosts,
     Path root,
     Path dist,
     Path directory) {
 
   String reproduceCommand(long firstSeed, long count) {
     String faults =
-        kinds.equals(FaultKinds.DEFAULTS)
+        kinds.equals(FaultKinds.defaults(hosts))
             ? ""
             : " --faults " + String.join(",", kinds.stream().map(FaultKind::label).toList());
-    return "./hookline chaos --seed " + firstSeed + " --schedules " + count + faults;
+    return "./hookline chaos"
+        + (hosts ? " --hosts" : "")
+        + " --seed "
+        + firstSeed
+        + " --schedules "
+        + count
+        + faults;
   }
 }

@@ -3,6 +3,7 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
+import dev.hookline.chaos.nemesis.HostFault;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,9 +49,24 @@ public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duratio
                     || kind.requirement() == Requirement.SMALL_DISK
                 : kind.requirement() == Requirement.THREE_BROKERS);
     Collections.shuffle(order, new Random(SHUFFLE_SEED));
-    Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     FaultKind first =
         threeBrokers ? PipelineFault.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
+    return new Schedule(seed, threeBrokers ? 3 : 1, steps(seed, first, order), MIN_TRAFFIC);
+  }
+
+  /** Like {@link #of}, for a stack on hosts. If it can, it starts with a fault that needs them. */
+  public static Schedule onHosts(long seed, List<FaultKind> kinds) {
+    List<FaultKind> order = new ArrayList<>(kinds);
+    Collections.shuffle(order, new Random(SHUFFLE_SEED));
+    List<FaultKind> needHosts =
+        order.stream().filter(kind -> kind.requirement() == Requirement.HOSTS).toList();
+    List<FaultKind> firsts = needHosts.isEmpty() ? order : needHosts;
+    FaultKind first = firsts.get(Math.floorMod(seed, firsts.size()));
+    return new Schedule(seed, 3, steps(seed, first, order), MIN_TRAFFIC);
+  }
+
+  private static List<ScheduleStep> steps(long seed, FaultKind first, List<FaultKind> order) {
+    Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     int faults = faultCount(random.nextDouble());
     int startMillis = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
     List<ScheduleStep> steps = new ArrayList<>();
@@ -68,7 +84,7 @@ public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duratio
       }
     }
     steps.add(new ScheduleStep(concurrent, true));
-    return new Schedule(seed, threeBrokers ? 3 : 1, steps, MIN_TRAFFIC);
+    return steps;
   }
 
   /** Returns the faults of all steps. */
@@ -104,6 +120,9 @@ public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duratio
 
   /** Interpolates between a minimum and a maximum in seconds. */
   static Duration duration(FaultKind kind, double fraction) {
+    if (kind.isLong()) {
+      return HostFault.LONG_DURATION;
+    }
     int[] bounds = kind instanceof PipelineFault known ? bounds(known) : DEFAULT_BOUNDS;
     return Duration.ofMillis((long) (1000 * (bounds[0] + fraction * (bounds[1] - bounds[0]))));
   }

@@ -20,6 +20,9 @@ final class ScheduleResult {
   /** By kind, the time from a single fault to the next completed checkpoint. */
   final Map<String, Double> recoverySeconds = new TreeMap<>();
 
+  /** By kind, the time from a single fault until rows flow again. Only on hosts. */
+  final Map<String, Double> rowsFlowSeconds = new TreeMap<>();
+
   /** The name of a process for each time that it exited unexpectedly and was restarted. */
   final List<String> restarted = new ArrayList<>();
 

@@ -10,6 +10,7 @@ import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.StatusSample;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.checker.WrongClock;
 import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.chaos.nemesis.Nemesis;
 import dev.hookline.chaos.stack.BreakableView;
@@ -31,6 +32,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -107,16 +109,17 @@ final class ScheduleRun {
   }
 
   private void deliver() throws InterruptedException {
-    try (Traffic traffic =
-        new Traffic(
-            new Sender(stack.gatewayAddresses(), log),
-            new ChaosWorkload(schedule.seed(), Clock.systemUTC(), StackPlan::secret),
-            Integer.MAX_VALUE,
-            DELIVERIES_PER_SECOND,
-            MAX_PENDING_DELIVERIES)) {
+    try (RowFlowMonitor rows = new RowFlowMonitor(stack);
+        Traffic traffic =
+            new Traffic(
+                new Sender(stack.gatewayAddresses(), log).rotatingOver(stack::isInRotation),
+                new ChaosWorkload(schedule.seed(), Clock.systemUTC(), StackPlan::secret),
+                Integer.MAX_VALUE,
+                DELIVERIES_PER_SECOND,
+                MAX_PENDING_DELIVERIES)) {
       Instant start = Instant.now();
       traffic.start();
-      attempt("injecting faults", () -> injectFaults(start));
+      attempt("injecting faults", () -> injectFaults(start, rows));
       sleepUntil(start.plus(schedule.minTraffic()));
       traffic.stop();
       int abandoned = traffic.awaitResponses(RESPONSE_TIMEOUT);
@@ -126,7 +129,7 @@ final class ScheduleRun {
     }
   }
 
-  private void injectFaults(Instant start) throws InterruptedException {
+  private void injectFaults(Instant start, RowFlowMonitor rows) throws InterruptedException {
     Nemesis nemesis = new Nemesis(stack, log, losses::add);
     boolean recovered = true;
     for (ScheduleStep step : schedule.steps()) {
@@ -145,6 +148,9 @@ final class ScheduleRun {
       if (recoveryTime.isPresent() && recovered && faults.size() == 1 && first.tookEffect()) {
         result.recoverySeconds.put(
             first.fault().kind().label(), recoveryTime.get().toMillis() / 1000.0);
+      }
+      if (stack.hasHosts() && recoveryTime.isPresent() && recovered) {
+        measureRowFlow(faults, rows);
       }
       recovered = recoveryTime.isPresent();
       if (injectorFailed && !recovered) {
@@ -192,6 +198,33 @@ final class ScheduleRun {
     }
   }
 
+  /** Records the time until rows flow again. They must not wait for a long fault's healing. */
+  private void measureRowFlow(List<FaultResult> faults, RowFlowMonitor rows) {
+    String kinds =
+        String.join(" with ", faults.stream().map(fault -> fault.fault().kind().label()).toList());
+    FaultResult last = Collections.max(faults, Comparator.comparing(FaultResult::recoveryStart));
+    Optional<Duration> time = rows.awaitFlow(last.recoveryStart(), RECOVERY_TIMEOUT);
+    if (time.isEmpty()) {
+      String text = "a partition got no row within " + RECOVERY_TIMEOUT.toSeconds() + " s";
+      result.violations.add(new Violation("RecoveredInTime", kinds, text));
+      return;
+    }
+    boolean fromInjection = last.recoveryStart().isBefore(last.healedAt());
+    String text =
+        "rows flowed again %d s after the %s"
+            .formatted(time.get().toSeconds(), fromInjection ? "injection" : "healing");
+    progress.accept(kinds + ": " + text);
+    if (faults.size() == 1 && last.tookEffect()) {
+      result.rowsFlowSeconds.put(kinds, time.get().toMillis() / 1000.0);
+      if (fromInjection
+          && last.fault().kind().isLong()
+          && time.get().compareTo(last.fault().duration()) > 0) {
+        result.violations.add(
+            new Violation("RecoveredInTime", kinds, "only when it was healed, " + text));
+      }
+    }
+  }
+
   private void check(long earlierRows) throws IOException, InterruptedException {
     List<Violation> violations = result.violations;
     Instant start = Instant.now();
@@ -206,6 +239,9 @@ final class ScheduleRun {
     List<ObjectFindings> objects = ObjectComparison.ofIdleJob(stack.sql());
     long objectCount = objects.stream().mapToLong(ObjectFindings::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(objectCount, objects.size()));
+    for (WrongClock clock : stack.wrongClocks()) {
+      history = clock.addShiftedAttempts(history);
+    }
     Observations observed = new Observations(history, tables, objects, List.of());
     for (DataLoss loss : losses) {
       observed = observed.after(loss);

@@ -1,5 +1,7 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.chaos.checker.WrongClock;
+import dev.hookline.chaos.hosts.Hosts;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.workload.ChaosWorkload;
@@ -18,6 +20,7 @@ import dev.hookline.schema.typed.TypedTableMigrator;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
@@ -28,6 +31,8 @@ import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +41,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import javax.net.ServerSocketFactory;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -49,6 +56,9 @@ import redis.clients.jedis.Jedis;
  *   traffic ─► gateway-1, gateway-2 ─► proxy ─► Redis
  *                        └───────────► proxy ─► Kafka ─► proxy ─► job ─► proxy ─► ClickHouse ◄─ proxy ◄─ worker
  * </pre>
+ *
+ * <p>On {@link Hosts}, it has three brokers without a proxy, and a standby JobManager with
+ * ZooKeeper.
  */
 public final class ChaosStack implements AutoCloseable {
 
@@ -61,17 +71,24 @@ public final class ChaosStack implements AutoCloseable {
   /** Inserts need 256 MiB of free space, and 20 schedules fill about as much. */
   private static final int SMALL_DISK_MIB = 1024;
 
+  /** The time that a load balancer takes to notice that a gateway does not respond. */
+  private static final Duration HEALTH_CHECK_DELAY = Duration.ofSeconds(10);
+
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
   private static final int REDIS_TIMEOUT_MILLIS = 60_000;
 
   private final StackPlan plan;
   private final Consumer<String> progress;
-  private final DataDirectory directory;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
   private final List<ServerProcess> gateways = new ArrayList<>();
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
+  private final List<WrongClock> wrongClocks = new CopyOnWriteArrayList<>();
+
+  private DataDirectory directory;
+  private Hosts hosts;
+  private ZooKeeperServer zooKeeper;
   private ServerGroup servers;
   private KafkaCluster brokers;
   private SmallDisk disk;
@@ -103,6 +120,11 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private void startServers() {
+    if (plan.hosts()) {
+      hosts = closeLater(HostSettings.createHosts(plan.directory()));
+      directory = new DataDirectory(plan.directory(), hosts::host);
+      zooKeeper = closeLater(ZooKeeperServer.start(plan.dist().resolve("lib/flink"), directory));
+    }
     if (plan.smallDisk()) {
       try {
         disk = closeLater(SmallDisk.mount(directory.data("clickhouse"), SMALL_DISK_MIB));
@@ -111,27 +133,40 @@ public final class ChaosStack implements AutoCloseable {
       }
     }
     List<ServerType> types = new ArrayList<>(List.of(ServerType.REDIS, ServerType.CLICKHOUSE));
-    ServerGroup.Builder builder =
-        ServerGroup.builder(plan.directory(), plan.dist()).progress(progress);
+    ServerGroup.Builder builder = ServerGroup.builder(directory, plan.dist()).progress(progress);
     if (plan.brokers() == 1) {
       types.add(ServerType.KAFKA);
       int proxied = LoopbackPort.free();
-      FaultyProxy proxy = openProxy("kafka", proxied);
+      FaultyProxy proxy = openProxy("kafka", "tcp://127.0.0.1:" + proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
     }
     servers = closeLater(builder.servers(types).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
-      brokers = closeLater(KafkaCluster.start(plan.dist().resolve("lib/kafka"), directory));
+      String overrides = plan.hosts() ? HostSettings.KAFKA : "";
+      brokers =
+          closeLater(KafkaCluster.start(plan.dist().resolve("lib/kafka"), directory, overrides));
     }
-    openProxy("redis", URI.create(servers.redis().url()).getPort());
-    openProxy("clickhouse", servers.clickHouse().port());
+    openProxy("redis", servers.redis().url());
+    openProxy("clickhouse", servers.clickHouse().httpUrl());
   }
 
-  private FaultyProxy openProxy(String component, int port) {
-    FaultyProxy proxy = closeLater(FaultyProxy.to(port));
+  private FaultyProxy openProxy(String component, String serverUrl) {
+    URI url = URI.create(serverUrl);
+    InetSocketAddress server = new InetSocketAddress(url.getHost(), url.getPort());
+    InetAddress address = new InetSocketAddress(proxyHost(), 0).getAddress();
+    FaultyProxy proxy =
+        closeLater(FaultyProxy.to(server, ServerSocketFactory.getDefault(), address));
     proxies.put(component, proxy);
     return proxy;
+  }
+
+  private String proxyHost() {
+    return plan.hosts() ? Hosts.SUITE_ADDRESS : Host.LOCAL.address();
+  }
+
+  private String proxyAddress(String component) {
+    return proxyHost() + ":" + proxy(component).port();
   }
 
   /** Migrates an empty ClickHouse, and adds the suite's tables. */
@@ -165,7 +200,7 @@ public final class ChaosStack implements AutoCloseable {
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_KAFKA", kafkaForClients(),
-            "HOOKLINE_CLICKHOUSE", proxy("clickhouse").httpUrl(),
+            "HOOKLINE_CLICKHOUSE", "http://" + proxyAddress("clickhouse"),
             "HOOKLINE_JOB_PASSWORD", servers.password(Password.JOB),
             "HOOKLINE_REJECTED_BLOCKS_DIR", plan.directory().resolve("rejected-blocks").toString());
     job =
@@ -175,7 +210,8 @@ public final class ChaosStack implements AutoCloseable {
                 directory,
                 FlinkJob.of(plan.dist().resolve("job/flink-jobs.jar"))
                     .withArgs("--config", plan.root().resolve("conf/job.yaml").toString())
-                    .withEnvironment(environment)));
+                    .withEnvironment(environment),
+                Optional.ofNullable(zooKeeper)));
     job.start(JobCluster.PARALLELISM);
     flink = job.cluster().rest();
   }
@@ -184,9 +220,10 @@ public final class ChaosStack implements AutoCloseable {
     progress.accept("Starting the gateways, the worker and the console ...");
     ServerLauncher launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
     for (int number = 1; number <= GATEWAYS; number++) {
-      gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxy("redis").port())));
+      gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxyAddress("redis"))));
     }
-    String clickHouseUrl = openProxy(WORKER_PROXY, servers.clickHouse().port()).httpUrl();
+    openProxy(WORKER_PROXY, servers.clickHouse().httpUrl());
+    String clickHouseUrl = "http://" + proxyAddress(WORKER_PROXY);
     worker =
         closeLater(
             launcher.startWorker(servers.clickHouse(), clickHouseUrl, job.cluster().endpoint()));
@@ -202,7 +239,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private String kafkaForClients() {
-    return plan.brokers() == 1 ? "127.0.0.1:" + proxy("kafka").port() : kafka().endpoint();
+    return plan.brokers() == 1 ? proxyAddress("kafka") : kafka().endpoint();
   }
 
   /** Waits until all tasks of the job run. */
@@ -216,6 +253,26 @@ public final class ChaosStack implements AutoCloseable {
   /** Returns the gateways' webhook addresses, in the order of their numbers. */
   public List<URI> gatewayAddresses() {
     return gateways.stream().map(gateway -> URI.create(gateway.endpoint())).toList();
+  }
+
+  /** Returns whether a load balancer would use a gateway, given by its number from 1. */
+  public boolean isInRotation(int gateway) {
+    return hosts == null || !hosts.isIsolatedFor(gateway(gateway).name(), HEALTH_CHECK_DELAY);
+  }
+
+  /** Returns whether each process has a host of its own. */
+  public boolean hasHosts() {
+    return plan.hosts();
+  }
+
+  /** Returns the hosts. The plan must include them. */
+  public Hosts hosts() {
+    return Objects.requireNonNull(hosts, "this stack has no hosts");
+  }
+
+  /** Returns the modifiable list of all periods in which a gateway's clock was wrong. */
+  public List<WrongClock> wrongClocks() {
+    return wrongClocks;
   }
 
   /** Returns a gateway by its number, from 1. */
@@ -316,6 +373,9 @@ public final class ChaosStack implements AutoCloseable {
     List<ManagedService> services = new ArrayList<>(servers.services());
     if (brokers != null) {
       services.addAll(brokers.members());
+    }
+    if (zooKeeper != null) {
+      services.add(zooKeeper);
     }
     services.addAll(job.cluster().members());
     services.addAll(gateways);

@@ -17,29 +17,29 @@ final class ServerLauncher {
 
   private static final String GATEWAY_SETTINGS =
       """
-      listen: 127.0.0.1:%d
-      admin: 127.0.0.1:%d
+      listen: %s
+      admin: %s
       kafka: {bootstrapServers: "%s"}
-      redis: {url: "redis://127.0.0.1:%d", password: "${file:passwords/redis}"}
+      redis: {url: "redis://%s", password: "${file:passwords/redis}"}
       organisations:
       """;
 
   /** Without an outbox the worker sends no alerts, and runs its other tasks. */
   private static final String WORKER_SETTINGS =
       """
-      listen: 127.0.0.1:%d
+      listen: %s
       kafka: {bootstrapServers: "%s"}
       clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
-      flink: %s
+      flink: "%s"
       audit: {interval: 30s}
       """;
 
   private static final String CONSOLE_SETTINGS =
       """
-      listen: 127.0.0.1:%d
+      listen: %s
       clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}"}
-      admin: %s
-      flink: %s
+      admin: "%s"
+      flink: "%s"
       worker: %s
       """;
 
@@ -58,60 +58,65 @@ final class ServerLauncher {
     this.kafka = kafka;
   }
 
-  ServerProcess startGateway(String name, int redisPort) {
-    int port = directory.choosePort(name, 0);
-    int adminPort = directory.choosePort(name + "-admin", 0);
-    StringBuilder yaml =
-        new StringBuilder(GATEWAY_SETTINGS.formatted(port, adminPort, kafka, redisPort));
+  ServerProcess startGateway(String name, String redis) {
+    String listen = address(name, name);
+    String admin = address(name, name + "-admin");
+    StringBuilder yaml = new StringBuilder(GATEWAY_SETTINGS.formatted(listen, admin, kafka, redis));
     for (String org : ChaosWorkload.ORGS) {
       yaml.append("  " + org + ":\n    secrets:\n");
       for (String source : ChaosWorkload.SOURCES) {
         yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }
-    adminUrls.add(url(adminPort));
-    return start(Program.GATEWAY, name, yaml.toString(), port, adminPort);
+    adminUrls.add(url(admin));
+    return start(Program.GATEWAY, name, yaml.toString(), listen, admin);
   }
 
   ServerProcess startWorker(EmbeddedClickHouse clickHouse, String clickHouseUrl, String flinkUrl) {
     String name = "worker";
-    int port = directory.choosePort(name, 0);
+    String listen = address(name, name);
     String yaml =
         WORKER_SETTINGS.formatted(
-            port,
+            listen,
             kafka,
             clickHouseUrl,
             clickHouse.analystPassword(),
             clickHouse.writerPassword(),
             flinkUrl);
-    return start(Program.WORKER, name, yaml, port, port);
+    return start(Program.WORKER, name, yaml, listen, listen);
   }
 
   /** Starts the console, which reads the status through no proxy. The gateways must be started. */
   ServerProcess startConsole(EmbeddedClickHouse clickHouse, String flinkUrl, String workerUrl) {
     String name = "console";
-    int port = directory.choosePort(name, 0);
+    String listen = address(name, name);
     String yaml =
         CONSOLE_SETTINGS.formatted(
-            port,
+            listen,
             clickHouse.httpUrl(),
             clickHouse.analystPassword(),
             String.join(",", adminUrls),
             flinkUrl,
             workerUrl);
-    return start(Program.CONSOLE, name, yaml, port, port);
+    return start(Program.CONSOLE, name, yaml, listen, listen);
   }
 
-  private ServerProcess start(Program program, String name, String yaml, int port, int adminPort) {
+  private ServerProcess start(
+      Program program, String name, String yaml, String listen, String admin) {
     Path settings = directory.root().resolve(name + ".yaml");
     PrivateFile.write(settings, yaml);
     Path lib = dist.resolve("lib").resolve(program.label());
     return ServerProcess.start(
         program,
-        new Launch(name, lib, settings, Map.of(), url(port), url(adminPort), directory.log(name)));
+        new Launch(name, lib, settings, Map.of(), url(listen), url(admin), directory.log(name)),
+        directory.host(name));
   }
 
-  private static String url(int port) {
-    return "http://127.0.0.1:" + port;
+  private String address(String process, String portName) {
+    return directory.host(process).address() + ":" + directory.choosePort(portName, 0);
+  }
+
+  private static String url(String address) {
+    return "http://" + address;
   }
 }

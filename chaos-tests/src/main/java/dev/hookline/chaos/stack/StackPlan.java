@@ -10,10 +10,14 @@ import java.nio.file.Path;
  * @param directory holds data, logs and ports
  * @param brokers 1, behind a proxy, or 3, without a proxy
  * @param smallDisk whether ClickHouse's data is on a {@link SmallDisk}
+ * @param hosts whether each process has a host of its own, which needs 3 brokers
  */
-public record StackPlan(Path dist, Path root, Path directory, int brokers, boolean smallDisk) {
+public record StackPlan(
+    Path dist, Path root, Path directory, int brokers, boolean smallDisk, boolean hosts) {
 
-  /** Returns the secret that signs a webhook's deliveries. The gateways listen on loopback only. */
+  /**
+   * Returns the secret that signs a webhook's deliveries. No other machine reaches the gateways.
+   */
   public static String secret(String org, String source) {
     return "chaos-" + org + "-" + source;
   }

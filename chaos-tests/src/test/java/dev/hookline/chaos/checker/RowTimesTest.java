@@ -6,6 +6,10 @@ import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.SenderHistory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RowTimesTest extends HandWrittenHistory {
@@ -49,6 +53,37 @@ class RowTimesTest extends HandWrittenHistory {
     assertThat(violations()).isEmpty();
     receive(OTHER_ORG, Fixture.NOW + 2);
     assertViolated("AggregatesAgree");
+  }
+
+  @Test
+  void allowsTheOffsetOfAWrongClockOnlyForItsGatewayAndPeriod() {
+    Instant now = Instant.ofEpochMilli(Fixture.NOW);
+    Duration offset = Duration.ofMinutes(10);
+    attempt(OPENED, Fixture.NOW + 60 * SECOND, Fixture.NOW + 61 * SECOND, AttemptOutcome.OK);
+    SenderHistory history = SenderHistory.of(fixture.specs, fixture.attempts);
+    Instant from = now.plusSeconds(50);
+    Instant until = now.plusSeconds(70);
+
+    assertThat(new WrongClock(2, from, until, offset).addShiftedAttempts(history).attempts())
+        .hasSize(history.attempts().size() + 1)
+        .anyMatch(attempt -> attempt.startMillis() == Fixture.NOW + 660 * SECOND);
+    assertThat(new WrongClock(1, from, until, offset).addShiftedAttempts(history).attempts())
+        .isEqualTo(history.attempts());
+    assertThat(new WrongClock(2, until, until, offset).addShiftedAttempts(history).attempts())
+        .isEqualTo(history.attempts());
+  }
+
+  @Test
+  void aWrongClockCausesNoViolationByItself() {
+    SenderHistory history = SenderHistory.of(fixture.specs, fixture.attempts);
+    Instant now = Instant.ofEpochMilli(Fixture.NOW);
+    WrongClock clock = new WrongClock(1, Instant.EPOCH, now, Duration.ofMinutes(10));
+    List<Attempt> attempts = clock.addShiftedAttempts(history).attempts();
+    assertThat(attempts).hasSizeGreaterThan(fixture.attempts.size());
+
+    fixture.attempts.clear();
+    fixture.attempts.addAll(attempts);
+    assertThat(violations()).isEmpty();
   }
 
   @Test

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
+import dev.hookline.chaos.nemesis.HostFault;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ScheduleTest {
@@ -75,6 +77,18 @@ class ScheduleTest {
     }
     assertThat(hundred()).anyMatch(schedule -> schedule.brokers() == 3);
     assertThat(Schedule.of(1, List.of(PipelineFault.KILL_LEADER)).brokers()).isEqualTo(3);
+  }
+
+  @Test
+  void consecutiveSeedsOnHostsStartWithEachFaultThatNeedsThem() {
+    List<HostFault> kinds =
+        Stream.of(HostFault.values()).filter(kind -> !kind.losesData()).toList();
+
+    assertThat(
+            LongStream.range(0, kinds.size())
+                .mapToObj(seed -> Schedule.onHosts(seed, FaultKinds.defaults(true))))
+        .extracting(schedule -> schedule.faults().get(0).kind())
+        .containsExactlyInAnyOrderElementsOf(kinds);
   }
 
   @Test

@@ -99,6 +99,7 @@ final class ShortSchedules {
             /* schedules= */ 1,
             /* maxDuration= */ Optional.empty(),
             kinds,
+            /* hosts= */ false,
             ROOT,
             Path.of(System.getProperty("hookline.dist")),
             ROOT.resolve("chaos-tests/target/chaos"));

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
 
 /**
  * Retries each delivery with backoff until it gets a final response: 2xx, or 4xx other than 408 and
@@ -50,6 +51,7 @@ public final class Sender implements AutoCloseable {
   private final Duration timeout;
   private final Map<String, AtomicInteger> attemptCounts = new ConcurrentHashMap<>();
   private final AtomicInteger inFlight = new AtomicInteger();
+  private volatile IntPredicate inRotation = gateway -> true;
   private volatile boolean closed;
 
   public Sender(List<URI> gateways, HistoryLog log) {
@@ -73,6 +75,12 @@ public final class Sender implements AutoCloseable {
     this.timeout = timeout;
   }
 
+  /** Passes over a gateway whose number, from 1, fails the test, as a load balancer does. */
+  public Sender rotatingOver(IntPredicate gatewayTest) {
+    this.inRotation = gatewayTest;
+    return this;
+  }
+
   /**
    * Sends a delivery until it gets a final response. The result is false if the retries ran out or
    * the sender was closed.
@@ -91,7 +99,8 @@ public final class Sender implements AutoCloseable {
         attemptCounts
             .computeIfAbsent(spec.identity(), any -> new AtomicInteger())
             .incrementAndGet();
-    int gateway = Math.floorMod(spec.identity().hashCode() + number, gateways.size());
+    int inTurn = Math.floorMod(spec.identity().hashCode() + number, gateways.size());
+    int gateway = inRotation.test(inTurn + 1) ? inTurn : (inTurn + 1) % gateways.size();
     long start = log.attemptStarts();
     return gateways
         .get(gateway)

@@ -1,0 +1,53 @@
+package dev.hookline.chaos.hosts;
+
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.PrivateFile;
+import dev.hookline.standalone.servers.debian.DebianPackage;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The wall clock of a host. Its processes load libfaketime, which adds the offset in a file. As on
+ * a real machine, the monotonic clock does not change.
+ */
+public final class HostClock {
+
+  private static final String LIBRARY = "usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
+
+  private final Path offsetFile;
+
+  HostClock(Path directory) {
+    this.offsetFile = directory.resolve("clock-offset");
+    setOffset(Duration.ZERO);
+  }
+
+  /** Returns the installed library, or else downloads it. */
+  static Path library(Consumer<String> progress) {
+    Path installed = Path.of("/", LIBRARY);
+    return Files.exists(installed)
+        ? installed
+        : new DebianPackage("libfaketime", "install libfaketime")
+            .unpacked(CacheDirectory.path(), progress)
+            .resolve(LIBRARY);
+  }
+
+  /** Sets how far the clock is ahead. Running processes follow within two seconds. */
+  public void setOffset(Duration offset) {
+    PrivateFile.write(offsetFile, "%+d\n".formatted(offset.toSeconds()));
+  }
+
+  List<String> commandPrefix() {
+    return List.of(
+        "env",
+        "LD_PRELOAD=" + library(line -> {}),
+        "FAKETIME_TIMESTAMP_FILE=" + offsetFile,
+        "FAKETIME_CACHE_DURATION=1",
+        "FAKETIME_DONT_FAKE_MONOTONIC=1",
+        // With this workaround for older systems, each timed wait of a JVM ends at once.
+        "FAKETIME_FORCE_MONOTONIC_FIX=0",
+        "NO_FAKE_STAT=1");
+  }
+}

@@ -1,0 +1,92 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.checker.WrongClock;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.process.Jvm;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+
+/** Steps the clock of a host while its process runs, and steps it back to heal. */
+final class ClockInjector implements FaultInjector {
+
+  private static final List<Duration> OFFSETS =
+      List.of(
+          Duration.ofMinutes(10), Duration.ofMinutes(-10), Duration.ofDays(2), Duration.ofDays(-2));
+
+  /** Reading a clock takes time. This is far below each offset. */
+  private static final Duration TOLERANCE = Duration.ofMinutes(2);
+
+  /** Not now(), which bypasses the C library and therefore libfaketime. */
+  private static final String TIME_OF_NEWEST_PART =
+      """
+      SELECT toUnixTimestamp(modification_time) FROM system.parts
+      WHERE database = currentDatabase() AND table = 'normalized_events'
+      ORDER BY max_block_number DESC LIMIT 1""";
+
+  private final ChaosStack stack;
+  private final ProcessSelector selector;
+  private final Duration offset;
+  private ManagedService service;
+  private Instant steppedAt;
+
+  ClockInjector(ChaosStack stack, ProcessSelector selector, Fault fault) {
+    this.stack = stack;
+    this.selector = selector;
+    this.offset = OFFSETS.get(fault.choose(OFFSETS.size()));
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    service = selector.select();
+    steppedAt = Instant.now();
+    stack.hosts().clock(service.name()).setOffset(offset);
+    awaitOffset(offset);
+    return "the clock of %s is off by %+d minutes".formatted(service.name(), offset.toMinutes());
+  }
+
+  private void awaitOffset(Duration expected)
+      throws FaultHadNoEffectException, InterruptedException {
+    Await.until(
+        "the clock of " + service.name() + " to be off by " + expected.toMinutes() + " minutes",
+        () ->
+            Duration.between(Instant.now().plus(expected), readClock()).abs().compareTo(TOLERANCE)
+                < 0);
+  }
+
+  /** Asks the process itself for the time. A JVM writes it above a thread dump. */
+  private Instant readClock() {
+    if (service.equals(stack.clickHouse())) {
+      String seconds = stack.sql().text(TIME_OF_NEWEST_PART, "TSV").strip();
+      return Instant.ofEpochSecond(Long.parseLong(seconds));
+    }
+    String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
+    List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
+    String dump = CommandOutput.of(stack.directory().root(), Await.TIMEOUT, command).text();
+    String time = dump.lines().skip(1).findFirst().orElse(dump).replace(' ', 'T');
+    return LocalDateTime.parse(time).atZone(ZoneId.systemDefault()).toInstant();
+  }
+
+  @Override
+  public void heal() {
+    if (service == null) {
+      return;
+    }
+    stack.hosts().clock(service.name()).setOffset(Duration.ZERO);
+    for (int number = 1; number <= ChaosStack.GATEWAYS; number++) {
+      if (service.equals(stack.gateway(number))) {
+        stack.wrongClocks().add(new WrongClock(number, steppedAt, Instant.now(), offset));
+      }
+    }
+  }
+
+  @Override
+  public String verifyAfterHeal() throws FaultHadNoEffectException, InterruptedException {
+    awaitOffset(Duration.ZERO);
+    return "";
+  }
+}

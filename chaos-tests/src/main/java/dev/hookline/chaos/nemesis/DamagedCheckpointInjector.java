@@ -1,0 +1,66 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.checker.DataLoss;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.standalone.flink.FlinkCluster;
+import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.servers.StandaloneException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Kills all of Flink and truncates its newest checkpoint. The job must not fall back to an older
+ * one, from which it would count events twice.
+ */
+final class DamagedCheckpointInjector extends DataLossInjector {
+
+  DamagedCheckpointInjector(ChaosStack stack, Consumer<DataLoss> losses) {
+    super(stack, losses);
+  }
+
+  @Override
+  String lose() throws FaultHadNoEffectException, IOException, InterruptedException {
+    stack.job().cluster().kill();
+    recordWritten();
+    Path newest = newestCheckpoint();
+    recordLoss();
+    try (RandomAccessFile file = new RandomAccessFile(newest.toFile(), "rw")) {
+      file.setLength(file.length() / 2);
+    }
+    return newest.getFileName() + " was truncated to " + Files.size(newest) + " bytes; " + start();
+  }
+
+  /** With a standby, Flink reads a checkpoint's metadata from this file. */
+  private Path newestCheckpoint() throws FaultHadNoEffectException, IOException {
+    try (Stream<Path> files = Files.walk(stack.job().haStorage())) {
+      return files
+          .filter(file -> file.getFileName().toString().startsWith("completedCheckpoint"))
+          .max(Comparator.comparing(file -> file.toFile().lastModified()))
+          .orElseThrow(() -> new FaultHadNoEffectException("there is no checkpoint"));
+    }
+  }
+
+  /** Starts Flink, as a supervisor does before anybody has noticed the damage. */
+  private String start() throws FaultHadNoEffectException, InterruptedException {
+    FlinkCluster flink = stack.job().cluster();
+    try {
+      flink.restart();
+    } catch (StandaloneException e) {
+      // A JobManager may exit before it lists the job.
+    }
+    Await.until(
+        "the JobManagers to refuse it",
+        () -> flink.jobManagers().stream().noneMatch(ManagedService::isAlive));
+    return "the JobManagers refused to start";
+  }
+
+  @Override
+  void replace() {
+    // The recovery starts the job.
+  }
+}

@@ -1,0 +1,75 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Periodic;
+import dev.hookline.contract.Topics;
+import dev.hookline.simulator.traffic.Polling;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Notes by the suite's clock when each Kafka partition gets new rows in ClickHouse. */
+final class RowFlowMonitor implements AutoCloseable {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  /** A query to a host that has vanished gets no response at all. */
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A record's key is its event's identity, and this is the hash of Kafka's producer. */
+  private static final String ROWS_BY_PARTITION =
+      """
+      SELECT kafkaMurmurHash(concat(org, ':', source, ':', event_id)) %% %d, count()
+      FROM normalized_events GROUP BY 1"""
+          .formatted(Topics.DEFAULT_PARTITIONS);
+
+  private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+  private final RowFlow flow = new RowFlow(Topics.DEFAULT_PARTITIONS);
+  private final Map<Integer, Long> counts = new HashMap<>();
+
+  /** Starts to poll, if the stack has hosts. */
+  RowFlowMonitor(ChaosStack stack) {
+    if (stack.hasHosts()) {
+      ClickHouseClient clickHouse = stack.sql().withTimeout(QUERY_TIMEOUT);
+      Periodic.schedule(poller, POLL_INTERVAL, () -> poll(clickHouse));
+    }
+  }
+
+  private void poll(ClickHouseClient clickHouse) {
+    String rows;
+    try {
+      rows = clickHouse.text(ROWS_BY_PARTITION, "TSV");
+    } catch (RuntimeException e) {
+      return; // no row is visible
+    }
+    for (String row : rows.lines().toList()) {
+      String[] columns = row.split("\t", -1);
+      int partition = Integer.parseInt(columns[0]);
+      Long count = Long.valueOf(columns[1]);
+      if (!count.equals(counts.put(partition, count))) {
+        flow.add(partition, Instant.now());
+      }
+    }
+  }
+
+  /** Waits until each partition gets rows, and returns how long after {@code start} that was. */
+  Optional<Duration> awaitFlow(Instant start, Duration timeout) {
+    try {
+      return Polling.await("rows of each partition", timeout)
+          .until(() -> flow.timeUntilFlowing(start, Instant.now()), Optional::isPresent);
+    } catch (ConditionTimeoutException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    poller.shutdownNow();
+  }
+}

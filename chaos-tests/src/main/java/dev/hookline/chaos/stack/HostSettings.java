@@ -1,0 +1,73 @@
+package dev.hookline.chaos.stack;
+
+import dev.hookline.chaos.hosts.Hosts;
+import dev.hookline.standalone.servers.DataDirectory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The hosts of a stack, and the settings that differ on them. The local stack shortens timeouts to
+ * restart quickly, but a cluster has Kafka's defaults and the Helm chart's options for Flink.
+ */
+final class HostSettings {
+
+  static final String KAFKA =
+      """
+      broker.session.timeout.ms=9000
+      broker.heartbeat.interval.ms=2000
+      metadata.max.idle.interval.ms=500
+      """;
+
+  private static final List<String> WITH_CLOCKS =
+      List.of(
+          "kafka-1", "kafka-2", "kafka-3", "gateway-2", "flink-tm-1", "flink-tm-2", "clickhouse");
+
+  /** The console has no host. It observes from beside the suite. */
+  private static final List<String> WITHOUT_CLOCKS =
+      List.of(
+          "gateway-1",
+          "flink-jobmanager",
+          "flink-jobmanager-2",
+          ZooKeeperServer.NAME,
+          "redis",
+          "worker");
+
+  private static final String FLINK =
+      """
+      heartbeat.interval=2 s
+      heartbeat.timeout=30 s
+      pekko.ask.timeout=60 s
+      execution.checkpointing.interval=5 s
+      execution.checkpointing.dir=file://%3$s/ha-checkpoints
+      execution.checkpointing.savepoint-dir=file://%3$s/ha-savepoints
+      high-availability.type=zookeeper
+      high-availability.storageDir=file://%3$s/ha
+      high-availability.jobmanager.port=6123
+      high-availability.zookeeper.quorum=%2$s
+      high-availability.zookeeper.client.session-timeout=15 s
+      jobmanager.rpc.address=%1$s
+      jobmanager.bind-host=%1$s
+      rest.address=%1$s
+      rest.bind-address=%1$s
+      taskmanager.host=%1$s
+      taskmanager.bind-host=%1$s
+      taskmanager.rpc.port=6122
+      """;
+
+  private HostSettings() {}
+
+  static Hosts createHosts(Path stackDirectory) {
+    List<String> names = Stream.concat(WITH_CLOCKS.stream(), WITHOUT_CLOCKS.stream()).toList();
+    return Hosts.create(stackDirectory.resolve("hosts"), names, WITH_CLOCKS);
+  }
+
+  /** Returns the options of one of Flink's processes, as {@code -D} arguments. */
+  static List<String> flink(DataDirectory directory, String process, String zooKeeper) {
+    return FLINK
+        .formatted(directory.host(process).address(), zooKeeper, directory.data("flink/state"))
+        .lines()
+        .map(option -> "-D" + option)
+        .toList();
+  }
+}
