@@ -21,13 +21,6 @@ final class ClockInjector implements FaultInjector {
   /** Reading a clock takes time. This is far below each offset. */
   private static final Duration TOLERANCE = Duration.ofMinutes(2);
 
-  /** Not now(), which bypasses the C library and therefore libfaketime. */
-  private static final String TIME_OF_NEWEST_PART =
-      """
-      SELECT toUnixTimestamp(modification_time) FROM system.parts
-      WHERE database = currentDatabase() AND table = 'normalized_events'
-      ORDER BY max_block_number DESC LIMIT 1""";
-
   private final ChaosStack stack;
   private final ProcessSelector selector;
   private final Duration offset;
@@ -60,10 +53,6 @@ final class ClockInjector implements FaultInjector {
 
   /** Asks the process itself for the time. A JVM writes it above a thread dump. */
   private Instant readClock() {
-    if (service.equals(stack.clickHouse())) {
-      String seconds = stack.sql().text(TIME_OF_NEWEST_PART, "TSV").strip();
-      return Instant.ofEpochSecond(Long.parseLong(seconds));
-    }
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
     List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
     String dump = CommandOutput.of(stack.directory().root(), Await.TIMEOUT, command).text();

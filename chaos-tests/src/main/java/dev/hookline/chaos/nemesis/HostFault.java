@@ -30,7 +30,6 @@ public enum HostFault implements FaultKind {
   CLOCK_GATEWAY(GATEWAY),
   CLOCK_TASKMANAGER(JOB),
   CLOCK_BROKER(KAFKA),
-  CLOCK_CLICKHOUSE(CLICKHOUSE, JOB, KAFKA),
   EMPTY_BROKER(KAFKA),
   TRUNCATE_SEGMENT(KAFKA),
   CORRUPT_SEGMENT(KAFKA),
@@ -83,7 +82,6 @@ public enum HostFault implements FaultKind {
           CLOCK_GATEWAY,
           CLOCK_TASKMANAGER,
           CLOCK_BROKER,
-          CLOCK_CLICKHOUSE,
           DAMAGE_CHECKPOINT ->
           false;
       default -> true;

@@ -20,8 +20,7 @@ final class HostSettings {
       """;
 
   private static final List<String> WITH_CLOCKS =
-      List.of(
-          "kafka-1", "kafka-2", "kafka-3", "gateway-2", "flink-tm-1", "flink-tm-2", "clickhouse");
+      List.of("kafka-1", "kafka-2", "kafka-3", "gateway-2", "flink-tm-1", "flink-tm-2");
 
   /** The console has no host. It observes from beside the suite. */
   private static final List<String> WITHOUT_CLOCKS =
@@ -31,6 +30,7 @@ final class HostSettings {
           "flink-jobmanager-2",
           ZooKeeperServer.NAME,
           "redis",
+          "clickhouse",
           "worker");
 
   private static final String FLINK =
