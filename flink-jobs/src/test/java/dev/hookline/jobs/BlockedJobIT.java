@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
@@ -122,6 +124,14 @@ class BlockedJobIT {
           .containsPattern("^block [-0-9a-f]{36} ")
           .contains(table, "code " + code)
           .endsWith("touch the file " + skip);
+      String taskManager =
+          new FlinkClient(cluster.getRestAddress().get())
+              .taskManagers()
+              .orElseThrow()
+              .keySet()
+              .iterator()
+              .next();
+      awaitStatus(reader, status -> Completeness.of(status).reason().contains(taskManager));
 
       await().atMost(TIMEOUT).until(() -> Files.isDirectory(skip.getParent()));
       Files.createFile(skip);

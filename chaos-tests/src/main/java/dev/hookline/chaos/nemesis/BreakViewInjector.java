@@ -2,6 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.JobFailure;
 import java.util.Optional;
 
 /** Makes a materialized view throw after its source table has stored the rows. */
@@ -31,7 +32,7 @@ final class BreakViewInjector implements FaultInjector {
     return flink
         .latestFailure()
         .value()
-        .map(FlinkClient.Failure::cause)
+        .map(JobFailure::cause)
         .filter(text -> text.contains(BreakableView.ERROR));
   }
 

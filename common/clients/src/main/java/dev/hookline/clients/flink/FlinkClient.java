@@ -25,12 +25,6 @@ public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-  /**
-   * Maximum length of a failure's cause. The sink's error about a block ends with instructions,
-   * which must not be truncated.
-   */
-  private static final int MAX_FAILURE_LENGTH = 3000;
-
   /** Flink rejects a request line above 4,096 characters, and a metric's id has up to 120. */
   private static final int MAX_METRICS_PER_REQUEST = 25;
 
@@ -105,18 +99,12 @@ public final class FlinkClient {
   public record Subtask(int subtask, String state, String taskManager) {}
 
   /**
-   * A failure that restarted the job.
-   *
-   * @param cause the root cause, in one line
-   */
-  public record Failure(Instant at, String cause) {}
-
-  /**
    * A metric of one subtask.
    *
    * @param group the operator's name, and any metric groups below it
+   * @param path of the subtask in the REST API
    */
-  public record SubtaskMetric(String group, String name, String value) {}
+  public record SubtaskMetric(String group, String name, String value, String path) {}
 
   private interface Call<T> {
     T run() throws IOException;
@@ -311,7 +299,7 @@ public final class FlinkClient {
           String job = jobPath();
           for (JsonNode vertex : get(job).path("vertices")) {
             if (SINK.matcher(vertex.path("name").asText()).find()) {
-              String path = job + "/vertices/" + vertex.path("id").asText() + "/metrics";
+              String path = job + "/vertices/" + vertex.path("id").asText();
               metrics.addAll(metrics(path, names));
             }
           }
@@ -320,7 +308,8 @@ public final class FlinkClient {
   }
 
   /** Reads the named metrics of one vertex. A metric's id has the form subtask.group.name. */
-  private List<SubtaskMetric> metrics(String path, Set<String> names) throws IOException {
+  private List<SubtaskMetric> metrics(String vertex, Set<String> names) throws IOException {
+    String path = vertex + "/metrics";
     List<String> ids =
         get(path).findValuesAsText("id").stream()
             .filter(id -> names.contains(id.substring(id.lastIndexOf('.') + 1)))
@@ -333,23 +322,26 @@ public final class FlinkClient {
         String id = metric.path("id").asText();
         int name = id.lastIndexOf('.');
         String group = id.substring(id.indexOf('.') + 1, name);
+        String subtask = vertex + "/subtasks/" + id.substring(0, id.indexOf('.'));
         metrics.add(
-            new SubtaskMetric(group, id.substring(name + 1), metric.path("value").asText()));
+            new SubtaskMetric(
+                group, id.substring(name + 1), metric.path("value").asText(), subtask));
       }
     }
     return metrics;
   }
 
+  /** Returns the resource id of the TaskManager that reports a metric. */
+  public FlinkResult<String> taskManagerOf(SubtaskMetric metric) {
+    return attempt(() -> get(metric.path()).path("taskmanager-id").asText());
+  }
+
   /** Returns the failure that caused the job's last restart. */
-  public FlinkResult<Failure> latestFailure() {
+  public FlinkResult<JobFailure> latestFailure() {
     return attempt(
         () -> {
           JsonNode entry = get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0");
-          String cause =
-              ErrorText.rootCause(required(entry.path("stacktrace"), "failure").asText());
-          return new Failure(
-              Instant.ofEpochMilli(entry.path("timestamp").asLong()),
-              ErrorText.truncate(cause, MAX_FAILURE_LENGTH));
+          return JobFailure.of(required(entry, "failure"));
         });
   }
 

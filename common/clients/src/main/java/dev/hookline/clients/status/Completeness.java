@@ -125,9 +125,14 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "The topic lacks records that the job has read. New events wait until you run 'hookline recover'.");
     }
     if (count(status, Figure.JOB_BLOCKED) > 0) {
+      String from =
+          status.blockedTaskManager.isEmpty()
+              ? ""
+              : " from the TaskManager " + status.blockedTaskManager;
       return bad(
           "The job is blocked",
-          "ClickHouse does not accept a block of rows. Accepted events wait in Kafka until it does.");
+          "ClickHouse does not accept a block of rows%s. Accepted events wait in Kafka until it does."
+              .formatted(from));
     }
     if (count(status, Figure.SKIPPED_BLOCKS) > 0) {
       return bad("Rows are missing", skippedBlocks((long) count(status, Figure.SKIPPED_BLOCKS)));

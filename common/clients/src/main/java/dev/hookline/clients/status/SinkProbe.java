@@ -1,7 +1,6 @@
 package dev.hookline.clients.status;
 
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.FlinkClient.Failure;
 import dev.hookline.clients.flink.FlinkClient.SubtaskMetric;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +29,11 @@ final class SinkProbe {
 
   /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
+
+  /**
+   * A block that a sink cannot write, and the resource id of its TaskManager, which may be empty.
+   */
+  private record Block(String description, String taskManager) {}
 
   private final FlinkClient flink;
 
@@ -61,27 +65,28 @@ final class SinkProbe {
             .value()
             .map(FlinkClient.CompletedCheckpoint::completedAt)
             .orElse(Instant.EPOCH);
-    Optional<String> block =
+    Optional<Block> block =
         retriedBlock(metrics.orElse(List.of()), checkpoint).or(() -> failedBlock(checkpoint));
     status.set(Figure.JOB_BLOCKED, block.isPresent());
     block.ifPresent(
-        description -> {
+        found -> {
           status.jobState = "BLOCKED";
-          status.set(Component.JOB, Health.notReady(description));
+          status.blockedTaskManager = found.taskManager();
+          status.set(Component.JOB, Health.notReady(found.description()));
         });
   }
 
-  private static Optional<String> retriedBlock(List<SubtaskMetric> metrics, Instant checkpoint) {
+  private Optional<Block> retriedBlock(List<SubtaskMetric> metrics, Instant checkpoint) {
     if (checkpoint.plus(MAX_CHECKPOINT_AGE).isAfter(Instant.now())) {
       return Optional.empty();
     }
     return metrics.stream()
         .filter(metric -> metric.name().equals(RETRYING) && !metric.value().isEmpty())
-        .map(SubtaskMetric::value)
-        .findFirst();
+        .findFirst()
+        .map(metric -> new Block(metric.value(), flink.taskManagerOf(metric).value().orElse("")));
   }
 
-  private Optional<String> failedBlock(Instant checkpoint) {
+  private Optional<Block> failedBlock(Instant checkpoint) {
     return flink
         .latestFailure()
         .value()
@@ -89,9 +94,8 @@ final class SinkProbe {
             failure ->
                 failure.at().isAfter(checkpoint)
                     || failure.at().plus(RECENT_FAILURE).isAfter(Instant.now()))
-        .map(Failure::cause)
-        .filter(cause -> cause.contains(NOT_WRITTEN))
-        .map(cause -> cause.substring(cause.indexOf(NOT_WRITTEN) + NOT_WRITTEN.length()));
+        .filter(failure -> failure.cause().contains(NOT_WRITTEN))
+        .map(failure -> new Block(failure.cause().split(NOT_WRITTEN, 2)[1], failure.taskManager()));
   }
 
   /** Counts the skipped blocks. All subtasks of a sink count the files of the same directory. */

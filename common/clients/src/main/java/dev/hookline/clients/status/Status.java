@@ -33,6 +33,7 @@ public final class Status {
   boolean clickHouseLostFiles;
   boolean typedTablesTaskHasProblem;
   String jobState = "unknown";
+  String blockedTaskManager = "";
   JsonNode gatewaySettings = MissingNode.getInstance();
   JsonNode workerTasks = MissingNode.getInstance();
 

@@ -1,6 +1,7 @@
 package dev.hookline.clients.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.hookline.clients.flink.SavepointOutcome.State;
@@ -117,7 +118,8 @@ class FlinkClientTest {
 
     assertThat(client.sinkMetrics(Set.of("wanted")).value().orElseThrow())
         .hasSize(26)
-        .containsOnly(new FlinkClient.SubtaskMetric("sink.t", "wanted", "7"));
+        .extracting("group", "name", "value")
+        .containsOnly(tuple("sink.t", "wanted", "7"));
   }
 
   @Test
