@@ -89,6 +89,8 @@ job:
   # of both service accounts, such as the role with which they reach S3
   serviceAccountAnnotations: {}
   jobManager:
+    # A second JobManager, on another node if there is one. It takes over when the leader's node fails.
+    standby: false
     resources:
       requests: {cpu: 250m, memory: 1Gi}
       limits: {memory: 1Gi}

@@ -10,6 +10,12 @@
 {{/* as in deploy/docker/start-ha-jobmanager */}}
 {{- define "hookline.jobId" }}00000000000000000000000000000001{{ end }}
 
+{{/* The first Service leaves out a JobManager that is lost. The second one tells why none is ready. */}}
+{{- define "hookline.flinkUrls" -}}
+{{- if .Values.job.jobManager.standby }}http://{{ .Release.Name }}-jobmanager-ready:8081,{{ end -}}
+http://{{ .Release.Name }}-jobmanager:8081
+{{- end }}
+
 {{/* Each slot has a channel to every other one. */}}
 {{- define "hookline.networkMiB" -}}
 {{- max 32 (div (mul .Values.job.taskManager.slots .Values.job.parallelism) 2) -}}

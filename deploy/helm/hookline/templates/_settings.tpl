@@ -95,7 +95,7 @@ redis:
 
 {{- define "hookline.workerSettings" -}}
 listen: 0.0.0.0:8084
-flink: http://{{ .Release.Name }}-jobmanager:8081
+flink: {{ include "hookline.flinkUrls" . }}
 rules: {{ empty .Values.worker.rules | ternary "/opt/hookline/rules" "/etc/hookline-rules" }}
 connections: /etc/hookline-connections
 imports:
@@ -125,7 +125,7 @@ password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
 readToken: "${HOOKLINE_READ_TOKEN:-}"
 metricsToken: "${HOOKLINE_METRICS_TOKEN:-}"
 admin: http://{{ .Release.Name }}-gateway-pods:8081
-flink: http://{{ .Release.Name }}-jobmanager:8081
+flink: {{ include "hookline.flinkUrls" . }}
 worker: http://{{ .Release.Name }}-worker:8084
 {{ include "hookline.clickhouse" . }}
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
@@ -135,7 +135,7 @@ worker: http://{{ .Release.Name }}-worker:8084
 {{- define "hookline.installation" -}}
 gateway: http://{{ .Release.Name }}-gateway:8080
 admin: http://{{ .Release.Name }}-gateway-pods:8081
-flink: http://{{ .Release.Name }}-jobmanager:8081
+flink: {{ include "hookline.flinkUrls" . }}
 worker: http://{{ .Release.Name }}-worker:8084
 gatewayConfig: gateway.yaml
 connectionStore: /etc/hookline-connections

@@ -16,7 +16,7 @@ metadata:
 rules:
   - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $leader }}], verbs: [get, list, watch]}
   {{- if eq $component "jobmanager" }}
-  # Never add delete: after a failed start Flink would delete the list of its checkpoints (ADR 0017).
+  # No delete: only a person may remove the list of checkpoints (ADR 0017).
   - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $leader }}, {{ $checkpoints }}], verbs: [get, update, patch]}
   # Kubernetes cannot limit create to names.
   - {apiGroups: [""], resources: [configmaps], verbs: [create]}

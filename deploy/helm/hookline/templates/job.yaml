@@ -15,7 +15,7 @@ kind: Deployment
 metadata:
   {{- include "hookline.metadata" $jobManager | nindent 2 }}
 spec:
-  replicas: 1
+  replicas: {{ if .Values.job.jobManager.standby }}2{{ else }}1{{ end }}
   # Two releases must never run in one Flink cluster.
   strategy: {type: Recreate}
   selector:
@@ -27,6 +27,17 @@ spec:
     spec:
       {{- include "hookline.pod" $jobManager | nindent 6 }}
       serviceAccountName: {{ .Release.Name }}-jobmanager
+      {{- if .Values.job.jobManager.standby }}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    {{- include "hookline.selector" $jobManager | nindent 20 }}
+      {{- end }}
       containers:
         - name: jobmanager
           {{- include "hookline.container" (list $ "job" .Values.job.jobManager.resources) | nindent 10 }}
@@ -41,7 +52,7 @@ spec:
           ports:
             - {name: rest, containerPort: 8081}
           {{- include "hookline.probes" "tcpSocket: {port: rest}" | nindent 10 }}
-          # 200 once the job has read its checkpoint, so `helm upgrade --wait` fails if it cannot.
+          # 200 once the job has read its checkpoint, so `helm upgrade --wait` fails if it cannot. A standby asks the leader.
           readinessProbe:
             httpGet: {path: /jobs/{{ include "hookline.jobId" $ }}/checkpoints, port: rest}
             periodSeconds: 5
@@ -102,3 +113,16 @@ spec:
     {{- include "hookline.selector" $jobManager | nindent 4 }}
   ports:
     - {name: rest, port: 8081, targetPort: rest}
+{{- if .Values.job.jobManager.standby }}
+---
+# The same, of the pods that reach the leader.
+apiVersion: v1
+kind: Service
+metadata:
+  {{- include "hookline.metadata" (list $ "jobmanager-ready") | nindent 2 }}
+spec:
+  selector:
+    {{- include "hookline.selector" $jobManager | nindent 4 }}
+  ports:
+    - {name: rest, port: 8081, targetPort: rest}
+{{- end }}

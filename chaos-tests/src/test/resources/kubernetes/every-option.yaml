@@ -19,6 +19,7 @@ gateway:
 job:
   settings: {windows: {hourlyActivity: "off"}, kafka: {groupId: metrics}}
   flink: {restart-strategy.exponential-delay.jitter-factor: 0.2}
+  jobManager: {standby: true}
   serviceAccountAnnotations: {owner: platform}
 worker:
   secret: tokens

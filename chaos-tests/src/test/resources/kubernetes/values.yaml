@@ -5,7 +5,8 @@ job:
   flink:
     execution.checkpointing.interval: 2 s
   jobManager:
-    resources: {requests: {cpu: 250m}}
+    standby: true
+    resources: {requests: {cpu: 125m}}
   taskManager:
     resources: {requests: {cpu: 250m}}
 worker:

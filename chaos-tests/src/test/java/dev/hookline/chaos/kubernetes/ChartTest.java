@@ -114,6 +114,25 @@ class ChartTest {
   }
 
   @Test
+  void aStandbyPrefersAnotherNodeAndIsReplacedWithTheLeader() throws IOException {
+    String name = "Deployment/hookline-jobmanager";
+    assertThat(render().get(name).at("/spec/replicas").asInt()).isOne();
+    Map<String, JsonNode> objects = render("--set=job.jobManager.standby=true");
+    JsonNode spec = objects.get(name).path("spec");
+    JsonNode labels = spec.at("/selector/matchLabels");
+    assertThat(spec.path("replicas").asInt()).isEqualTo(2);
+    assertThat(spec.at("/strategy/type").asText()).isEqualTo("Recreate");
+    assertThat(spec.findPath("podAntiAffinity").findPath("matchLabels")).isEqualTo(labels);
+
+    JsonNode ready = objects.get("Service/hookline-jobmanager-ready").path("spec");
+    assertThat(ready.path("selector")).isEqualTo(labels);
+    assertThat(ready.has("publishNotReadyAddresses")).isFalse();
+    Pod console = pod(objects, "Deployment/hookline-console");
+    assertThat(console.load("console.yaml", ConsoleConfig.class).flink())
+        .hasToString("http://hookline-jobmanager-ready:8081,http://hookline-jobmanager:8081");
+  }
+
+  @Test
   void oneWorkerRunsAtATime() {
     JsonNode spec = render().get("Deployment/hookline-worker").path("spec");
     assertThat(spec.path("replicas").asInt()).isOne();

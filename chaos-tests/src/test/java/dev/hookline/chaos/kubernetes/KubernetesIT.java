@@ -14,6 +14,7 @@ import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.config.Urls;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.HistoryLog;
@@ -79,7 +80,11 @@ class KubernetesIT {
         Namespace created = new Namespace(LOGS);
         HistoryLog log = new HistoryLog(LOGS.resolve("history.jsonl"))) {
       namespace = created;
-      flink = new FlinkClient(namespace.service("hookline-jobmanager", "rest"));
+      flink =
+          new FlinkClient(
+              Urls.of(
+                  namespace.service("hookline-jobmanager-ready", "rest"),
+                  namespace.service("hookline-jobmanager", "rest")));
       servers.start();
       install(servers, images);
       createAConnection();
@@ -88,7 +93,8 @@ class KubernetesIT {
       try (Traffic traffic = traffic(log)) {
         traffic.start();
         rejectABlock(servers);
-        for (String component : List.of("gateway", "jobmanager", "taskmanager", "worker")) {
+        deleteTheLeaderAndThenTheNewStandby();
+        for (String component : List.of("gateway", "taskmanager", "worker")) {
           deleteOnePod(component);
         }
         List<String> gateways = namespace.pods("gateway");
@@ -170,12 +176,51 @@ class KubernetesIT {
     report("a rejected block is in S3");
   }
 
+  private void deleteTheLeaderAndThenTheNewStandby() {
+    long before = awaitCheckpoint();
+    String leader = leader();
+    String standby = otherJobManager(leader);
+    namespace.kubectl("delete", leader);
+    namespace.kubectl("rollout", "status", JOB_MANAGER);
+    awaitCheckpoint();
+    assertRestoredAtLeast(before);
+    report("deleted the leader, and %s leads; the standby was %s".formatted(leader(), standby));
+
+    leader = leader();
+    namespace.kubectl("delete", otherJobManager(leader));
+    namespace.kubectl("rollout", "status", JOB_MANAGER);
+    awaitCheckpoint();
+    assertThat(leader()).as("the leader after a new standby has started").isEqualTo(leader);
+    report("deleted the standby");
+  }
+
+  /** Returns the pod whose address Flink has published for its REST API. */
+  private String leader() {
+    String published =
+        namespace.kubectl("get", "configmap/hookline-job-cluster-config-map", "--output=json");
+    return namespace.pods("jobmanager").stream()
+        .filter(pod -> published.contains("http://" + address(pod) + ":"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("no pod leads: " + published));
+  }
+
+  private String address(String pod) {
+    return namespace.kubectl("get", pod, "--output=jsonpath={.status.podIP}").strip();
+  }
+
+  private String otherJobManager(String pod) {
+    return namespace.pods("jobmanager").stream()
+        .filter(other -> !other.equals(pod))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private void deleteOnePod(String component) {
     long before = awaitCheckpoint();
     namespace.kubectl("delete", namespace.pods(component).get(0));
     namespace.kubectl("rollout", "status", "deployment/hookline-" + component);
     assertThat(awaitCheckpoint()).isGreaterThan(before);
-    if (component.endsWith("manager")) {
+    if (component.equals("taskmanager")) {
       assertRestoredAtLeast(before);
     }
     report("deleted a pod of the " + component);
@@ -203,7 +248,7 @@ class KubernetesIT {
   /** Follows docs/install/kubernetes.md#operations. */
   private void recoverAStoppedJob() {
     flink.stopWithSavepoint(Duration.ofSeconds(30));
-    awaitJobManagerExit("Flink has forgotten its checkpoints");
+    awaitJobManagerExit("cannot start: the job was cancelled, stopped");
     try (ChildProcess recover =
         namespace.start(
             "recover",
@@ -219,7 +264,7 @@ class KubernetesIT {
       namespace.kubectl("scale", JOB_MANAGER, "--replicas=0");
       awaitOutput(recover, "Remove the job's checkpoints now");
       namespace.kubectl("delete", "configmap", "-l", "app=hookline-job");
-      namespace.kubectl("scale", JOB_MANAGER, "--replicas=1");
+      namespace.kubectl("scale", JOB_MANAGER, "--replicas=2");
       assertThat(recover.awaitExit(TIMEOUT)).as(recover.logTail()).isTrue();
       assertThat(recover.exitCode()).as(recover.logTail()).isZero();
     }
@@ -293,8 +338,9 @@ class KubernetesIT {
     patiently("the JobManager exits")
         .untilAsserted(
             () ->
-                assertThat(namespace.run("kubectl", "logs", JOB_MANAGER, "--previous").text())
-                    .containsIgnoringCase(reason));
+                assertThat(namespace.pods("jobmanager"))
+                    .map(pod -> namespace.run("kubectl", "logs", pod, "--previous").text())
+                    .anySatisfy(log -> assertThat(log).containsIgnoringCase(reason)));
   }
 
   private static void awaitOutput(ChildProcess process, String text) {
