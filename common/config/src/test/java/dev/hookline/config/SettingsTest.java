@@ -86,6 +86,15 @@ class SettingsTest {
     assertThat(example.client().properties()).isEqualTo(Map.of("security.protocol", "SSL"));
   }
 
+  record Servers(Urls flink) {}
+
+  @Test
+  void severalUrlsAreSeparatedByCommas(@TempDir Path own) throws IOException {
+    Path file = Files.writeString(own.resolve("servers.yaml"), "flink: http://a:1, http://b:2");
+    assertThat(Settings.load(file, Servers.class, Map.of()).flink().all())
+        .containsExactly(URI.create("http://a:1"), URI.create("http://b:2"));
+  }
+
   @Test
   void resolvesReferencesToVariablesAndFiles() throws IOException {
     Path secret = Files.writeString(directory.resolve("secret"), "of ${A} file\r\n");
