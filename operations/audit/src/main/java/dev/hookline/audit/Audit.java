@@ -50,7 +50,7 @@ public final class Audit {
   private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
   /** When an audit began, and whether Kafka then had all events that were accepted before. */
-  private record Start(Instant time, boolean isAllInKafka) {}
+  private record Start(AuditStart at, boolean isAllInKafka) {}
 
   /** The report on the events, and the time on ClickHouse's clock when the job had settled. */
   private record EventsResult(AuditReport report, Instant settledAt) {}
@@ -137,7 +137,7 @@ public final class Audit {
   }
 
   private EventsResult auditEvents(WaitBudget waits) throws InterruptedException {
-    Instant startedAt = Instant.now();
+    AuditStart startedAt = AuditStart.read(clickHouse);
     // The outbox comes before the log, because the relay may move an event at any time.
     Start start = new Start(startedAt, !connections.outboxMayHaveEvents().getAsBoolean());
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
@@ -275,9 +275,9 @@ public final class Audit {
   private AuditReport.Coverage coverage(Start start, OffsetRanges offsets) {
     boolean all = since.isEmpty() || AuditPosition.read(clickHouse).isContinuedBy(offsets);
     Instant until =
-        start.isAllInKafka() ? start.time() : AuditPosition.read(clickHouse).completeUntil();
+        start.isAllInKafka() ? start.at().time() : AuditPosition.read(clickHouse).completeUntil();
     return new AuditReport.Coverage(
-        start.time(), all ? Optional.of(until) : Optional.empty(), false, false);
+        start.at().order(), all ? Optional.of(until) : Optional.empty(), false, false);
   }
 
   static AuditQueries nearChangedHours(ClickHouseClient clickHouse, AuditQueries queries) {

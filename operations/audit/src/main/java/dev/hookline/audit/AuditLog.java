@@ -29,7 +29,7 @@ public final class AuditLog {
     ObjectNode row = report.toJson();
     String json = row.toString();
     row.remove(NOT_COLUMNS);
-    row.put("audited_at", text(Instant.now()));
+
     row.put("ok", report.passed());
     row.put("report", json);
     AuditReport.Coverage coverage = report.coverage();
@@ -37,10 +37,17 @@ public final class AuditLog {
     row.put("topic_id", report.offsets().topicId());
     row.put("continuous", coverage.continuous());
     row.put("after_gap", coverage.afterGap());
-    if (report.passed()) {
-      coverage.completeUntil().ifPresent(time -> row.put("complete_until", text(time)));
-    }
     try {
+      Instant now = AuditStart.now(writer.get());
+      row.put("audited_at", text(now));
+      if (report.passed()) {
+        // A time in the future comes from a clock that has been corrected since, and proves
+        // nothing.
+        coverage
+            .completeUntil()
+            .map(time -> time.isAfter(now) ? Instant.EPOCH : time)
+            .ifPresent(time -> row.put("complete_until", text(time)));
+      }
       writer
           .get()
           .text(

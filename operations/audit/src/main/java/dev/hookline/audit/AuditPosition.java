@@ -16,16 +16,18 @@ import java.util.TreeMap;
  *
  * @param topicId empty if no audit has passed
  * @param ends by partition, the offset after the last audited record
- * @param completeUntil every earlier record is audited; the epoch if no audit has passed
+ * @param completeUntil every earlier record is audited; the epoch if no audit has passed, or if the
+ *     time is in the future
  */
 record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUntil) {
 
   private static final String NEWEST =
       """
-      SELECT topic_id, complete_until, JSONExtract(report, 'to_offsets', 'Map(String, Int64)') AS ends
+      SELECT topic_id, if(audits.complete_until > now64(3), toDateTime64(0, 3, 'UTC'), audits.complete_until) AS complete_until,
+          JSONExtract(report, 'to_offsets', 'Map(String, Int64)') AS ends
       FROM audits WHERE audited_at = (
-          SELECT argMax(audited_at, (complete_until, started_at))
-          FROM audits WHERE complete_until IS NOT NULL) AND complete_until IS NOT NULL""";
+          SELECT argMax(audited_at, (started_at, complete_until))
+          FROM audits WHERE complete_until IS NOT NULL) AND audits.complete_until IS NOT NULL""";
 
   static AuditPosition read(ClickHouseClient clickHouse) {
     List<AuditPosition> found = clickHouse.list(Sql.of(NEWEST), AuditPosition.class);

@@ -37,7 +37,7 @@ public record AuditReport(
   /**
    * How far an audit extends the audited time range.
    *
-   * @param startedAt when the audit read the topic's offsets
+   * @param startedAt when the audit read the topic's offsets, but after all audits stored by then
    * @param completeUntil if the audit passes, all events accepted before this time are audited; the
    *     epoch if no such time is known yet; empty if the audit skips unaudited records
    * @param continuous whether the worker ran it

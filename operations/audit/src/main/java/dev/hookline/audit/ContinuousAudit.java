@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
  * missing.
  *
- * <p>The time until which the data is complete is always this process's own time just before a
+ * <p>The time until which the data is complete is always the audit's own start, just before a
  * confirmed read of the log's ends. It is stored with the first passed audit that reaches these
  * ends.
  *
@@ -46,12 +46,18 @@ public final class ContinuousAudit implements AutoCloseable {
 
   private static final String HISTORY =
       """
-      SELECT max(audited_at) AS last,
+      SELECT argMax(audited_at, (started_at, audited_at)) AS last,
           maxIf(started_at, NOT ok) > maxIf(started_at, ok) AS failed,
           countIf(ok AND accepted > 0) AS passed
       FROM audits WHERE continuous OR complete_until IS NOT NULL""";
 
-  private record History(Instant last, boolean failed, long passed) {}
+  private record History(Instant last, boolean failed, long passed) {
+
+    /** An audit in the future was dated by a wrong clock, so its age is unknown. */
+    boolean hasAuditWithin(Duration interval, Instant now) {
+      return !last.isAfter(now) && now.isBefore(last.plus(interval));
+    }
+  }
 
   private final Connections connections;
   private final Optional<AuditCheck> check;
@@ -103,7 +109,8 @@ public final class ContinuousAudit implements AutoCloseable {
    */
   public Optional<AuditReport> poll() throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
-    Instant startedAt = Instant.now();
+    AuditStart start = AuditStart.read(clickHouse);
+    Instant startedAt = start.time();
     Map<Integer, Long> committed = log.committed();
     // Read before the ends, or another auditor could store a position beyond them in between.
     AuditPosition position = AuditPosition.read(clickHouse);
@@ -112,7 +119,7 @@ public final class ContinuousAudit implements AutoCloseable {
     committedBefore = committed;
     // After a stored failure, wait for the full interval.
     boolean due =
-        !startedAt.isBefore(history.last().plus(interval))
+        !history.hasAuditWithin(interval, startedAt)
             || (!history.failed()
                 && (hasBacklog || differedBefore || missingRows.anyIn(log, inserted)));
     if (!due) {
@@ -125,7 +132,7 @@ public final class ContinuousAudit implements AutoCloseable {
     Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
-            startedAt,
+            start.order(),
             Optional.of(Collections.max(List.of(until, position.completeUntil()))),
             true,
             !position.isContinuedBy(offsets));

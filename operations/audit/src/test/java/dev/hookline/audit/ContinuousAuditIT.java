@@ -181,6 +181,76 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
+  void anAuditInTheFutureClaimsNothingAndNeitherDelaysNorHidesLaterAudits() throws Exception {
+    commit(1, 0);
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
+      assertThat(audit.poll()).isPresent();
+      dateTheAuditsTwoDaysAhead();
+      assertThat(status().figures()).doesNotContainKey(Figure.COMPLETE_AGE_SECONDS);
+
+      commit(5, 2);
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 5L);
+      assertThat(status().figures().get(Figure.COMPLETE_AGE_SECONDS)).isBetween(0.0, 600.0);
+      assertThat(audit.poll()).as("the interval applies again").isEmpty();
+    }
+
+    run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    AuditLog.add(Optional.of(writer()), audit(TIMEOUT));
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_LOST, 1.0);
+  }
+
+  @Test
+  void aFailureAfterAnAuditInTheFutureIsShownUntilItIsRepaired() throws Exception {
+    commit(1, 0);
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+      assertThat(audit.poll()).isPresent();
+      dateTheAuditsTwoDaysAhead();
+      commit(5, 2);
+      run("DELETE FROM normalized_events WHERE event_id = 'b'");
+
+      assertThat(audit.poll()).isPresent();
+      assertThat(status().figures()).containsEntry(Figure.AUDIT_LOST, 1.0);
+
+      String audits = writer().text("SELECT * FROM audits", "JSONEachRow");
+      writeCorrectRows();
+      writer().text("INSERT INTO audits FORMAT JSONEachRow\n" + audits, "TSV");
+      assertThat(audit.poll()).isPresent();
+      assertThat(status().figures()).containsEntry(Figure.AUDIT_OK, 1.0);
+    }
+  }
+
+  @Test
+  void theLateResultOfAPausedWorkerHidesNoFailureAndMovesNothingBack() throws Exception {
+    commit(1, 0);
+    try (ContinuousAudit paused = open(writer(), Duration.ZERO, 100);
+        ContinuousAudit other = open(writer(), Duration.ZERO, 100)) {
+      AuditReport late = paused.poll().orElseThrow();
+      run("TRUNCATE TABLE audits");
+      commit(2, 0);
+      assertThat(other.poll()).isPresent();
+      commit(5, 2);
+      run("DELETE FROM normalized_events WHERE event_id = 'c'");
+      assertThat(other.poll()).isPresent();
+
+      assertThat(AuditLog.add(Optional.of(writer()), late)).isEmpty();
+    }
+
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_LOST, 1.0);
+    assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 2L);
+  }
+
+  /** Leaves the audits as clocks that were ahead would have. */
+  private static void dateTheAuditsTwoDaysAhead() {
+    run(
+        """
+        INSERT INTO audits SELECT * REPLACE (now64(3) + INTERVAL 2 DAY AS audited_at,
+            now64(3) + INTERVAL 2 DAY AS started_at, now64(3) + INTERVAL 2 DAY AS complete_until)
+        FROM audits""");
+    run("DELETE FROM audits WHERE audited_at <= now64(3)");
+  }
+
+  @Test
   void onlyAManualAuditThatLeavesNothingOutMovesThePosition() throws Exception {
     assertThat(audit(Optional.of(afterB), TIMEOUT).coverage().completeUntil()).isEmpty();
     assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT).coverage().completeUntil()).isPresent();

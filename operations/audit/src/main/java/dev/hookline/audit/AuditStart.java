@@ -1,0 +1,38 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The start of an audit, dated so that a wrong clock neither overstates nor reorders the audits.
+ *
+ * @param time see {@link #now}
+ * @param order the value of {@code started_at}. It equals {@code time}, unless a stored audit has a
+ *     later time because a clock is or was wrong. Then it is just after that time.
+ */
+record AuditStart(Instant time, Instant order) {
+
+  private static final Sql AFTER_STORED_AUDITS =
+      Sql.of(
+          "SELECT max(greatest(started_at, audited_at)) + toIntervalMillisecond(1) FROM v_audits");
+
+  /** Starts an audit. Call it before reading the log's offsets. */
+  static AuditStart read(ClickHouseClient clickHouse) {
+    Instant time = now(clickHouse);
+    Instant afterStored = clickHouse.one(AFTER_STORED_AUDITS, Instant.class);
+    return new AuditStart(time, Collections.max(List.of(time, afterStored)));
+  }
+
+  /**
+   * Returns the earlier of this process's time and ClickHouse's. So one clock that is ahead cannot
+   * make an audit vouch for events that have yet to arrive.
+   */
+  static Instant now(ClickHouseClient clickHouse) {
+    Instant here = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    return Collections.min(List.of(here, Audit.now(clickHouse)));
+  }
+}
