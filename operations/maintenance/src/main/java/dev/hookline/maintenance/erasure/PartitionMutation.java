@@ -55,20 +55,23 @@ final class PartitionMutation {
     this.inserts = new InsertBuffer(writer);
   }
 
-  /** Drops the staging tables of killed sweeps, unless an unfinished mutation reads them. */
+  /**
+   * Drops the staging tables of killed sweeps, unless an unfinished mutation reads them. Their age
+   * does not prove that the sweep is dead, because it may be paused, or the clock may have jumped.
+   */
   static void dropAbandoned(ClickHouseClient writer) {
     Sql abandoned =
         Sql.of(
                 """
                 SELECT name FROM system.tables
                 WHERE database = currentDatabase() AND match(name, concat('^', {prefix:String}))
-                    AND metadata_modification_time < now() - {timeout:UInt32}
+                    AND abs(now() - metadata_modification_time) > {timeout:UInt32}
                     AND extract(name, {prefix:String}) NOT IN (
                         SELECT extract(command, {prefix:String}) FROM system.mutations
                         WHERE database = currentDatabase() AND NOT is_done)""")
             .bind("prefix", StagingTables.anyPrefix(COMMAND))
             .bind("timeout", MUTATION_TIMEOUT.toSeconds());
-    writer.text(abandoned, "TSV").lines().forEach(table -> StagingTables.drop(writer, table));
+    RowRewrite.dropUnlessCommitted(writer, writer.strings(abandoned));
   }
 
   /** Stages a new value. A payload is removed instead, so its new value is not kept. */

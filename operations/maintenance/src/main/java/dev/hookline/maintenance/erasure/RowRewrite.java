@@ -54,7 +54,24 @@ final class RowRewrite {
   }
 
   /**
-   * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
+   * Drops staging tables, except those of a committed rewrite of a table that still exists. The
+   * drafts go first, so that a sweep that is still active cannot commit once its copies are gone.
+   */
+  static void dropUnlessCommitted(ClickHouseClient writer, List<String> stagingTables) {
+    for (String name : stagingTables) {
+      String prefix = prefixOf(name);
+      StagingTables.drop(writer, prefix + "draft");
+      boolean isCommitted = !StagingTables.list(writer, prefix + "journal").isEmpty();
+      if (!isCommitted
+          || MergeTreeTable.all(writer).values().stream()
+              .noneMatch(table -> name.contains(new RowRewrite(writer, table).tableId()))) {
+        StagingTables.drop(writer, name);
+      }
+    }
+  }
+
+  /**
+   * * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
    *
    * @param condition SQL that selects the rows to change
    * @param newValues an SQL expression for each changed column, by the column's name

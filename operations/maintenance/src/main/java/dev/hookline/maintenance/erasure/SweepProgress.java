@@ -3,19 +3,29 @@ package dev.hookline.maintenance.erasure;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** The table {@code erasure_sweeps}: up to which block each partition is free of erased strings. */
 final class SweepProgress {
 
+  /** The row with the latest time wins, so the time must grow even after a clock was set back. */
+  private static final Sql NEXT_TIME =
+      Sql.of(
+          "SELECT greatest(now64(3), max(swept_at) + toIntervalMillisecond(1)) FROM erasure_sweeps");
+
   private final ClickHouseClient writer;
   private final String erasuresHash;
   private final Map<String, Long> lastBlocks = new HashMap<>();
-  private final StringBuilder unsavedRows = new StringBuilder();
+  private final List<ObjectNode> unsavedRows = new ArrayList<>();
 
   /**
    * Starts without progress.
@@ -48,7 +58,7 @@ final class SweepProgress {
 
   /** Notes that a partition is swept up to its head. {@link #save} stores that. */
   void markSwept(MergeTreeTable table, PartitionHead partition) {
-    unsavedRows.append(
+    unsavedRows.add(
         JsonNodeFactory.instance
             .objectNode()
             .put("erasures", erasuresHash)
@@ -58,8 +68,11 @@ final class SweepProgress {
 
   void save() {
     if (!unsavedRows.isEmpty()) {
-      writer.insert("erasure_sweeps", "JSONEachRow", unsavedRows.toString().getBytes(UTF_8));
-      unsavedRows.setLength(0);
+      String time = Literals.TIME.format(writer.one(NEXT_TIME, Instant.class));
+      StringBuilder rows = new StringBuilder();
+      unsavedRows.forEach(row -> rows.append(row.put("swept_at", time)));
+      writer.insert("erasure_sweeps", "JSONEachRow", rows.toString().getBytes(UTF_8));
+      unsavedRows.clear();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.maintenance.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -10,8 +11,11 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,25 +83,77 @@ class RowRewriteIT {
     assertThat(kills).isGreaterThan(10);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"RENAME", "MOVE PARTITION"})
-  void aConcurrentSweepDuplicatesNothing(String statement) throws IOException {
+  @Test
+  void aPauseBeforeEachWriteWhileAnotherSweepRunsChangesEachRowOnce() throws IOException {
+    createTable("MergeTree");
+    int pauses = 0;
+    for (boolean wasPaused = true; wasPaused; pauses++) {
+      insertRows();
+      int pausedWrite = pauses;
+      AtomicInteger writes = new AtomicInteger();
+      boolean completed =
+          sweep(
+              sql -> {
+                if (!sql.startsWith("SELECT") && writes.getAndIncrement() == pausedWrite) {
+                  erasures.sweep(step -> {});
+                }
+                return true;
+              });
+      wasPaused = writes.get() > pausedWrite;
+
+      assertThat(completed).isTrue();
+      assertErased("paused after " + pauses + " writes");
+      assertThat(StagingTables.list(writer, "erase_")).isEmpty();
+      run("TRUNCATE TABLE own");
+    }
+    assertThat(pauses).isGreaterThan(10);
+  }
+
+  /** The other sweep dies after it has dropped the first of the tables that look abandoned. */
+  @Test
+  void aSweepThatWasTakenForDeadCannotCommitWithoutItsCopies() throws IOException {
     createTable("MergeTree");
     insertRows();
-    AtomicBoolean hasRun = new AtomicBoolean();
+    AtomicBoolean hasDropped = new AtomicBoolean();
+    try (ClickHouseProxy later = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
+      later.setClockOffset(Duration.ofDays(2));
+      later.beforeRequest(
+          body -> {
+            if (hasDropped.getAndSet(hasDropped.get() || body.contains("DROP TABLE"))) {
+              throw new IllegalStateException("killed");
+            }
+          });
+      ClickHouseClient other = MigratedDatabase.writerAt(later.address(), STACK.clickHouse());
 
-    boolean completed =
-        sweep(
-            sql -> {
-              if (sql.contains(statement) && !hasRun.getAndSet(true)) {
-                erasures.sweep(step -> {});
-              }
-              return true;
-            });
+      sweep(
+          sql -> {
+            if (sql.contains("RENAME") && !hasDropped.get()) {
+              assertThatThrownBy(() -> PartitionMutation.dropAbandoned(other))
+                  .isInstanceOf(HooklineException.class);
+            }
+            return true;
+          });
+    }
+    erasures.sweepNew(step -> {});
 
-    assertThat(completed && hasRun.get()).isTrue();
-    assertErased(statement);
-    assertThat(StagingTables.list(writer, "erase_")).isEmpty();
+    assertThat(hasDropped).isTrue();
+    assertErased("taken for dead");
+  }
+
+  @Test
+  void progressFromAClockThatWasAheadDoesNotHideLaterProgress() {
+    createTable("MergeTree");
+    run("INSERT INTO own VALUES ('bob', NULL, 1)");
+    erasures.sweepNew(step -> {});
+    run(
+        "INSERT INTO erasure_sweeps SELECT * REPLACE (now() + INTERVAL 2 DAY AS swept_at) FROM erasure_sweeps");
+    run("INSERT INTO own VALUES ('bob', NULL, 2)");
+    erasures.sweepNew(step -> {});
+
+    List<String> steps = new ArrayList<>();
+    erasures.sweepNew(steps::add);
+
+    assertThat(steps).isEmpty();
   }
 
   @Test
