@@ -8,6 +8,9 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -17,13 +20,16 @@ class BackupTaskIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  /** The incremental backup is in the future, so that no backup is due. */
+  /** The incremental backup is younger than the interval, so that no backup is due. */
   @Test
   void aRestartedWorkerStillWarnsOfAFailedCheck(@TempDir Path directory) throws IOException {
     EmbeddedClickHouse clickHouse = SERVERS.clickHouse();
     Path folder = Path.of(clickHouse.backupLocation()).resolve(directory.getFileName());
     Path chain = folder.resolve("20200101T000000.000Z");
-    for (String name : new String[] {"20200101T000000.000Z", "22000101T000000.000Z"}) {
+    String recent =
+        DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'.000Z'")
+            .format(LocalDateTime.now(ZoneOffset.UTC));
+    for (String name : new String[] {"20200101T000000.000Z", recent}) {
       Files.writeString(Files.createDirectories(chain.resolve(name)).resolve(".backup"), "index");
     }
     String settings =

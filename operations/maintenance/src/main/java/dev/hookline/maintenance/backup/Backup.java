@@ -22,7 +22,9 @@ public record Backup(String name, String base) {
     return NAME.format(time);
   }
 
-  /** Returns the start time, by ClickHouse's clock. The backup has every row stored before it. */
+  /**
+   * Returns the start time by ClickHouse's clock, or a later time if that clock was ahead before.
+   */
   public Instant time() {
     return NAME.parse(name, Instant::from);
   }

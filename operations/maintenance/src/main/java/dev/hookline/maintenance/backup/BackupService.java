@@ -17,8 +17,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,6 +45,7 @@ public final class BackupService {
   private final BackupLocation location;
   private final Duration fullInterval;
   private final int keep;
+  private volatile OptionalLong lastScheduledNanos = OptionalLong.empty();
 
   /**
    * Creates an instance. It does not contact ClickHouse.
@@ -126,7 +129,7 @@ public final class BackupService {
       return Optional.empty();
     }
     Optional<Backup> newest = latest();
-    if (newest.isPresent() && now().isBefore(newest.get().time().plus(interval))) {
+    if (newest.isPresent() && isYoungerThan(newest.get(), interval)) {
       return Optional.empty();
     }
     // On a new machine, a backup of no events would hide the backups that are copied there later.
@@ -135,11 +138,22 @@ public final class BackupService {
       return Optional.empty();
     }
     Backup backup = create(id.get(), newest);
+    lastScheduledNanos = OptionalLong.of(System.nanoTime());
     // Without the mark, the last good chain stays even after the damaged part has been removed.
     if (warning(backup).isEmpty()) {
       new ChainFolder(Path.of(location())).markScheduled(backup);
     }
     return Optional.of(backup);
+  }
+
+  /** A name in the future comes from a wrong clock, so only this process's own backups count. */
+  private boolean isYoungerThan(Backup newest, Duration interval) {
+    Instant now = now();
+    if (newest.time().isAfter(now)) {
+      return lastScheduledNanos.stream()
+          .anyMatch(last -> System.nanoTime() - last < interval.toNanos());
+    }
+    return now.isBefore(newest.time().plus(interval));
   }
 
   /** Returns a warning if the backup is incremental although a full backup was due. */
@@ -188,7 +202,7 @@ public final class BackupService {
       return List.of();
     }
     String oldestKept = chains.get(chains.size() - keep);
-    removable.remove(created.base()); // it is not the newest chain if the clock was set back
+    removable.remove(created.base()); // another worker may have made newer chains meanwhile
     return folder.remove(removable.headSet(oldestKept));
   }
 
@@ -203,7 +217,7 @@ public final class BackupService {
     if (tables.isEmpty()) {
       throw HooklineException.error(writer.database() + " has no tables; run 'hookline migrate'");
     }
-    String name = Backup.nameAt(now());
+    String name = nextName();
     Backup backup = chooseChain(name, newest, tables);
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
     String sql =
@@ -211,6 +225,20 @@ public final class BackupService {
             .formatted(String.join(", TABLE ", tables), location.clause(backup), Literals.of(id));
     new ChainFolder(Path.of(location())).writeDurably(backup, () -> location.copy(sql));
     return backup;
+  }
+
+  /**
+   * Returns a name after all others, even if the clock was set back, because the names order the
+   * backups. The random step keeps two workers from choosing the same folder.
+   */
+  private String nextName() {
+    Instant now = now();
+    return Backup.nameAt(
+        latest()
+            .map(Backup::time)
+            .filter(newest -> !newest.isBefore(now))
+            .map(newest -> newest.plusMillis(ThreadLocalRandom.current().nextLong(1, 10_000)))
+            .orElse(now));
   }
 
   /** An incremental backup refers to its base's copy of a part, even if the part is damaged now. */

@@ -13,11 +13,13 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -216,6 +218,41 @@ class BackupIT {
   }
 
   @Test
+  void aBackupInTheFutureNeitherDelaysNorHidesTheNextBackup() throws IOException {
+    fullBackupIn(Duration.ofDays(2));
+
+    Backup next = backups.createIfDue(DAY).orElseThrow();
+
+    assertThat(backups.find(BackupService.LATEST)).isEqualTo(next);
+    assertThat(backups.createIfDue(DAY)).isEmpty();
+  }
+
+  @Test
+  void theLateBackupOfAPausedWorkerIsRefusedAndHidesNoOther() throws IOException {
+    insertEvents(0, 1);
+    List<Backup> ofOtherWorker = new ArrayList<>();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(server.httpUrl())) {
+      proxy.beforeRequest(
+          sql -> {
+            if (sql.contains("BACKUP TABLE")) {
+              ofOtherWorker.add(backups.createIfDue(DAY).orElseThrow());
+            }
+          });
+      BackupService paused =
+          new BackupService(
+              new ClickHouseClient(
+                  proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline"),
+              Settings.of(BackupConfig.class, Map.of("to", folder.toString())));
+
+      assertThatThrownBy(() -> paused.createIfDue(DAY))
+          .hasMessageContaining("BACKUP_ALREADY_EXISTS");
+    }
+
+    assertThat(backups.list()).hasSize(1).isEqualTo(ofOtherWorker);
+    assertThat(backups.create(false).base()).isEqualTo(ofOtherWorker.get(0).name());
+  }
+
+  @Test
   void theFirstScheduledBackupWaitsForAnEvent() {
     assertThat(backups.createIfDue(DAY)).isEmpty();
 
@@ -386,8 +423,12 @@ class BackupIT {
   }
 
   private Backup fullBackupOfLastWeek() throws IOException {
+    return fullBackupIn(Duration.ofDays(-7));
+  }
+
+  private Backup fullBackupIn(Duration offset) throws IOException {
     Backup made = scheduled(true);
-    String old = Backup.nameAt(made.time().minus(Duration.ofDays(7)));
+    String old = Backup.nameAt(made.time().plus(offset));
     Files.move(
         folder.resolve(made.path()), Files.createDirectory(folder.resolve(old)).resolve(old));
     Files.delete(folder.resolve(made.base()));
