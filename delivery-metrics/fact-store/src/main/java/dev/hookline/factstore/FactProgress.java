@@ -31,13 +31,17 @@ public final class FactProgress {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAMED_ORGANISATIONS = 5;
 
-  /** The second part gives a row for all organisations even if the table is empty. */
+  /**
+   * A time in the future comes from a wrong clock, and proves nothing. The second part gives a row
+   * for all organisations even if the table is empty.
+   */
   private static final Sql PROGRESS =
       Sql.of(
           """
           SELECT org, toUnixTimestamp64Milli(now64(3)) AS now, max(millis) AS current
           FROM (SELECT org, toUnixTimestamp64Milli(current_at) AS millis FROM fact_progress
-                UNION ALL SELECT '', 0)
+              WHERE current_at <= now64(3)
+              UNION ALL SELECT '', 0)
           GROUP BY org""");
 
   private static final Sql FAILURES =

@@ -3,6 +3,8 @@ package dev.hookline.factstore;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.factstore.Backlog.Task;
 import dev.hookline.factstore.InsertLog.InsertedRows;
@@ -212,6 +214,12 @@ public final class FactStore {
   /** Returns whether there are new objects. Without inserts, it only queries metadata. */
   private boolean poll() {
     Position next = log.position();
+    if (next.time().isBefore(position.time())) {
+      // The clock was set back, so the times in memory would overstate the progress.
+      position = Position.START;
+      publishedAt = Instant.EPOCH;
+      organisations.values().forEach(Organisation::forgetProgress);
+    }
     boolean continues = next.continues(position);
     Position from = continues ? position : Position.START;
     if (!continues) {
@@ -294,8 +302,17 @@ public final class FactStore {
       progress.put("", progress.values().stream().reduce(polledAt, Timeline::min));
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       progress.forEach((org, currentAt) -> FactWriter.append(rows, org, currentAt));
+      removeFutureProgress();
       insert("fact_progress (org, current_at)", rows.toByteArray());
       publishedAt = polledAt;
+    }
+  }
+
+  /** The latest time wins a merge, so a row from a wrong clock would replace all true rows. */
+  private void removeFutureProgress() {
+    String isFuture = "current_at > now64(3)";
+    if (!clickHouse.strings(Sql.of("SELECT org FROM fact_progress WHERE " + isFuture)).isEmpty()) {
+      Replicas.deleteByHash(clickHouse, "fact_progress", "", isFuture, "");
     }
   }
 

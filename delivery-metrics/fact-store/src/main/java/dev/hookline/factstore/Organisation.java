@@ -100,6 +100,11 @@ final class Organisation {
     sizes.replaceAll((scope, size) -> 0L);
   }
 
+  /** Claims no progress until all scopes have been compared after the next {@link #reset}. */
+  void forgetProgress() {
+    plannedUntil = Instant.EPOCH;
+  }
+
   void add(InsertedRows rows) {
     inserted.add(rows);
     if (isOfDelivery(rows.table())) {

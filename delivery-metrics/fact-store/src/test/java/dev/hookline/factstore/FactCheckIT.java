@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The audits with the check of the facts. No worker runs, so the facts are stuck at first. */
@@ -88,6 +89,17 @@ class FactCheckIT extends AuditedLog {
 
   private void computeTheFacts() {
     store.catchUp();
-    run("INSERT INTO fact_progress (current_at) VALUES ('2100-01-01 00:00:00')");
+    // The view stands in for a worker that keeps publishing its progress.
+    run("RENAME TABLE fact_progress TO stored_progress");
+    run(
+        "CREATE VIEW fact_progress AS SELECT '' AS org, subtractMilliseconds(now64(3), 50) AS current_at");
+  }
+
+  @AfterEach
+  void restoreTheProgress() {
+    if (writer().text("EXISTS TABLE stored_progress", "TSV").strip().equals("1")) {
+      run("DROP VIEW fact_progress");
+      run("RENAME TABLE stored_progress TO fact_progress");
+    }
   }
 }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.progress.UpdateInProgressException;
 import dev.hookline.model.Tag;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -150,6 +154,30 @@ class FactStoreFaultsIT extends FactStoreFixture {
     assertThat(steps).isSubsetOf("insert");
     assertThat(run(TITLES)).containsExactly("round 2");
     assertCurrent();
+  }
+
+  @Test
+  void afterTheClockWasAheadTheProgressIsTrueAndTheFactsFollowAgain() throws IOException {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
+      FactStore misled =
+          new FactStore(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()));
+      FactProgress progress = new FactProgress(writer);
+      proxy.setClockOffset(Duration.ofDays(2));
+      insert(issue(1, 7, "ahead"));
+      misled.update();
+      run("OPTIMIZE TABLE fact_progress FINAL");
+
+      proxy.setClockOffset(Duration.ZERO);
+      insert(issue(1, 7, "right again"));
+      Instant inserted = progress.read().now();
+      assertThat(progress.read().includes(inserted)).isFalse();
+      misled.update();
+      run("OPTIMIZE TABLE fact_progress FINAL");
+
+      assertThat(progress.read().includes(inserted)).isTrue();
+      assertThat(run(TITLES)).containsExactly("right again");
+      assertCurrent();
+    }
   }
 
   @Test

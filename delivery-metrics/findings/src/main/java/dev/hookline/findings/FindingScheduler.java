@@ -47,6 +47,7 @@ public final class FindingScheduler {
           WHERE (org, history.events) NOT IN (
               SELECT org, findings.past_events FROM findings FINAL
               WHERE computed_at > {now:DateTime64(3, 'UTC')} - INTERVAL 1 HOUR
+                  AND computed_at <= greatest({now:DateTime64(3, 'UTC')}, now64(3))
                   AND computed_at > (SELECT max(changed_at) FROM recovery_state))""");
 
   private record Due(String org, long pastEvents) {}
@@ -61,6 +62,7 @@ public final class FindingScheduler {
   private final ClickHouseClient writer;
   private final Map<String, Pending> pending = new HashMap<>();
   private final Map<String, Instant> tokensFullAt = new HashMap<>();
+  private Instant polledAt = Instant.EPOCH;
 
   /** Creates a scheduler. It needs no state from an earlier one. */
   public FindingScheduler(ClickHouseClient writer) {
@@ -87,6 +89,12 @@ public final class FindingScheduler {
   /** Like {@link #updateDue()}, with the time and the progress of a reading. */
   public void updateDue(FactProgress.Reading facts) {
     Instant now = facts.now();
+    if (now.isBefore(polledAt)) {
+      // The clock was set back, so these waits would last until it has caught up.
+      pending.clear();
+      tokensFullAt.clear();
+    }
+    polledAt = now;
     Map<String, Long> due =
         RecoveryState.read(writer) == RecoveryState.RECOVERED ? due(writer, now) : Map.of();
     pending.keySet().retainAll(due.keySet());

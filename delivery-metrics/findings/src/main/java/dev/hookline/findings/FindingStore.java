@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -55,7 +56,16 @@ public record FindingStore(ClickHouseClient clickhouse) {
           .put("metric", verdict.metric())
           .put("verdict", verdict.verdict());
     }
+    removeFutureRows(now);
     clickhouse.insert("findings", "JSONEachRow", row.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A computation from a wrong clock would win against all others until its time has passed. */
+  private void removeFutureRows(Instant now) {
+    String isFuture =
+        "computed_at > greatest(fromUnixTimestamp64Milli(%d), now64(3))"
+            .formatted(now.toEpochMilli());
+    Replicas.deleteByHash(clickhouse, "findings", "", isFuture, "");
   }
 
   /** Stores each main finding, followed by its effects. The three arrays have the same indexes. */

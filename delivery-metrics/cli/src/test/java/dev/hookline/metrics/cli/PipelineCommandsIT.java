@@ -22,13 +22,16 @@ class PipelineCommandsIT extends ImportingInstallation {
     lines(
         """
         INSERT INTO fact_progress (org, current_at)
-        VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00'), ('quiet', '2100-01-01 00:00:00')""");
+        VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00')""");
+    String quietIsCurrent = "INSERT INTO fact_progress SELECT 'quiet', now64(3)";
+    lines(quietIsCurrent);
 
     assertThat(command("status").out())
         .containsPattern("current until 2026-01-05T10:00:00Z, .+ ago; organisations behind: 1\n")
         .containsPattern(
             "The metrics of busy are .+ behind: they may lack events since 2026-01-05T10:00:00Z")
         .doesNotContain("quiet");
+    lines(quietIsCurrent);
     JsonNode json = new ObjectMapper().readTree(command("status", "--json").out());
     assertThat(json.get("facts_behind").toString())
         .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");

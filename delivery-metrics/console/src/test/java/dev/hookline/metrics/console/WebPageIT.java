@@ -52,7 +52,7 @@ class WebPageIT {
 
   /** No worker runs, so the facts would be behind after 30 seconds. */
   private static final String FACTS_STAY_CURRENT =
-      "INSERT INTO fact_progress SELECT '', now() + INTERVAL 1 DAY";
+      "CREATE OR REPLACE VIEW fact_progress AS SELECT '' AS org, now64(3) - 10 AS current_at";
 
   private static MigratedDatabase database;
   @TempDir private static Path directory;
@@ -202,8 +202,10 @@ class WebPageIT {
     String scope =
         "INSERT INTO fact_scopes (org, scope, state, error, version) VALUES ('acme', 'ci/github/0', %s)";
     try {
-      run("TRUNCATE TABLE fact_progress");
-      run("INSERT INTO fact_progress VALUES ('acme', now() - 300), ('calm', now() + 86400)");
+      run(
+          """
+          CREATE OR REPLACE VIEW fact_progress AS
+          SELECT arrayJoin(['acme', 'calm']) AS org, now64(3) - if(org = 'acme', 300, 10) AS current_at""");
       run(scope.formatted("'failed', 'a bug about octocat', 1"));
 
       console.open("org=acme");

@@ -110,6 +110,28 @@ class FindingSchedulerIT {
   }
 
   @Test
+  void findingsFromAClockThatWasAheadAreReplaced() {
+    now = now.minus(Duration.ofDays(1));
+
+    assertThat(computationsIn(3)).isOne();
+    assertThat(client.list(Sql.of("SELECT computed_at FROM findings FINAL"), Instant.class))
+        .singleElement()
+        .matches(time -> !time.isAfter(now));
+  }
+
+  @Test
+  void theLateComputationOfAPausedWorkerReplacesNothing() {
+    Sql newest = Sql.of("SELECT computed_at FROM findings FINAL");
+    client.execute(Sql.of("TRUNCATE TABLE findings"));
+    Instant serverTime = new FactProgress(client).read().now();
+    new FindingStore(client).update("acme", serverTime);
+
+    new FindingStore(client).update("acme", serverTime.minusSeconds(60));
+
+    assertThat(client.list(newest, Instant.class)).containsExactly(serverTime);
+  }
+
+  @Test
   void aTrickleOfLateEventsHasABoundedCostAndEndsComputed() {
     int computations = 0;
     for (int event = 0; event < 10; event++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.contract.Topics;
+import dev.hookline.factstore.FactProgress;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
@@ -23,6 +24,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -34,7 +36,17 @@ import org.junit.jupiter.api.Test;
 /** Rules that must not send yet. */
 class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
 
+  /** The organisation whose progress is published before each run, as a worker would. */
+  private Optional<String> currentOrg = Optional.empty();
+
   WaitingDeliveryRulesIT() throws IOException {}
+
+  @Override
+  protected String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
+    currentOrg.ifPresent(
+        name -> views.run("INSERT INTO fact_progress SELECT '" + name + "', now64(3)"));
+    return super.detail(runner, checkpointsPerRun);
+  }
 
   @Test
   void noMessageIsSentFromHalfOfAnUpdate() throws Exception {
@@ -109,14 +121,14 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
       String scope =
           "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('" + org + "', 'x', ";
       views.run(scope + "'failed', 1)");
-      views.run("INSERT INTO fact_progress (current_at) SELECT now() + INTERVAL 1 DAY");
+      currentOrg = Optional.of(FactProgress.ALL);
       eventually(
           () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
       assertThat(table.rows("text")).isEmpty();
       // The facts of the other organisations stay behind, and must not delay this one.
       updateFacts();
       views.run("TRUNCATE TABLE fact_progress");
-      views.run("INSERT INTO fact_progress SELECT '" + org + "', now() + INTERVAL 1 DAY");
+      currentOrg = Optional.of(org);
       awaitRun(runner);
     }
     assertThat(table.rows("text"))
