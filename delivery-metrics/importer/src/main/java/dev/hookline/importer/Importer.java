@@ -76,8 +76,13 @@ public final class Importer {
    */
   public record Result(long sent, long present, Instant until, List<String> skipped) {}
 
+  /** Returns the time from which a new import of this plan leaves the events to webhooks. */
+  public Instant cutoff(ImportPlan plan) {
+    return KnownEvents.importableUntil(clickHouse, org, plan);
+  }
+
   /**
-   * Sends the missing events.
+   * * Sends the missing events.
    *
    * @throws HooklineException if the provider or the gateway stays down
    */
@@ -94,7 +99,7 @@ public final class Importer {
     Instant until =
         finished.steps().values().stream()
             .findAny()
-            .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
+            .orElse(cutoff(plan))
             .truncatedTo(ChronoUnit.SECONDS);
     ImportProgress stepProgress = new ImportProgress(steps.size(), progress);
     MissingEventSender events =

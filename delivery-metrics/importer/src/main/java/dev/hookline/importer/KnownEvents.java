@@ -41,7 +41,6 @@ final class KnownEvents {
 
   private final EventKeyMatcher matcher = new EventKeyMatcher();
   private final Set<Long> imported = new HashSet<>();
-  private Instant firstWebhook = Instant.MAX;
 
   private long stored;
 
@@ -60,10 +59,6 @@ final class KnownEvents {
         row ->
             keys.of(row.eventType(), row.payload())
                 .forEach(key -> known.addStored(key.number(), false)));
-    clickHouse.forEach(
-        Sql.of(FIRST_WEBHOOK).bindAll(parameters),
-        Instant.class,
-        time -> known.firstWebhook = time);
     return known;
   }
 
@@ -101,17 +96,21 @@ final class KnownEvents {
   /**
    * Returns the time from which events are left to webhooks, because their deliveries may still
    * arrive.
-   *
-   * @param now the provider's time
-   * @param redeliveryWindow how long after an event its webhook can be sent
    */
-  Instant importableUntil(Instant now, Duration redeliveryWindow) {
+  static Instant importableUntil(ClickHouseClient clickHouse, String org, ImportPlan plan) {
+    Sql query =
+        Sql.of(FIRST_WEBHOOK)
+            .bind("org", org)
+            .bind("source", plan.keys().source())
+            .bind("imported", EventKey.PREFIX);
+    List<Instant> firstWebhook = clickHouse.list(query, Instant.class);
+    Instant now = plan.now();
     Instant latest = now.minusSeconds(60);
-    if (firstWebhook.equals(Instant.MAX)) {
+    if (firstWebhook.isEmpty()) {
       return latest;
     }
-    Instant hookSince = now.minus(Duration.between(firstWebhook, Instant.now()));
+    Instant hookSince = now.minus(Duration.between(firstWebhook.get(0), Instant.now()));
     return Collections.min(
-        List.of(latest, Collections.max(List.of(hookSince, now.minus(redeliveryWindow)))));
+        List.of(latest, Collections.max(List.of(hookSince, now.minus(plan.redeliveryWindow())))));
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -21,8 +22,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,32 @@ class ImporterIT extends SmallOrganisation {
     assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("/activity"));
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
     assertThat(run(plan()).present()).as("the next import reads only what is new").isZero();
+  }
+
+  @Test
+  void anImportThatPausesWhileAnotherRunsOnItsJournalRepeatsOnlyKnownIds() throws IOException {
+    pullRequest(9);
+    shop.release(ada, daysAgo(6), "v1");
+    Set<String> ofPaused = new HashSet<>();
+    Set<String> all = new HashSet<>();
+
+    tables.runImport(
+        org,
+        plan(),
+        directory,
+        delivery -> {
+          if (ofPaused.add(delivery.deliveryId()) && all.isEmpty()) {
+            all.addAll(ofPaused);
+            assertThatCode(
+                    () ->
+                        tables.runImport(
+                            org, plan(), directory, other -> all.add(other.deliveryId())))
+                .doesNotThrowAnyException();
+          }
+        });
+
+    assertThat(ofPaused).hasSizeGreaterThan(1).isEqualTo(all);
+    assertThat(run(plan()).sent()).isZero();
   }
 
   @Test

@@ -24,6 +24,9 @@ public final class GitLabReconciler {
   /** For entries that GitLab logs out of order. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
+  /** How long after an event its delivery may begin. */
+  private static final Duration DELIVERY_DELAY = Duration.ofSeconds(30);
+
   private final GitLabApi api;
   private final String org;
   private final ClickHouseClient writer;
@@ -69,6 +72,22 @@ public final class GitLabReconciler {
     return new ReconcileResult(compared, sent.size(), problems);
   }
 
+  /**
+   * Sends the missed deliveries of all events that an import may send. Once they are stored, the
+   * import skips these events, so it cannot collide with a reconciler of any process: that one
+   * could only repeat a delivery under the same id.
+   *
+   * @param cutoff the import leaves out events from this time on
+   * @throws ApiException if a hook's log cannot be read now, but may be later
+   */
+  public void runBeforeImport(Instant cutoff, JobWait job) throws InterruptedException {
+    job.await();
+    for (GitLabHook hook : GitLabHook.find(api, org, List.of(), problems::add)) {
+      GitHubHook.catchPermanentError(
+          problems::add, () -> reconcile(hook, cutoff.plus(DELIVERY_DELAY)));
+    }
+  }
+
   /** Reads GitLab's time, and ends the run if GitLab is down. */
   private void ping() {
     api.get(api.group() + "?with_projects=false");
@@ -105,8 +124,10 @@ public final class GitLabReconciler {
           "hook %s may lack events before %s, because %s; 7 days after that time, backfill the gap (docs/connect/providers.md#missed-deliveries)"
               .formatted(hook.name(), from, gap.get().reason()));
     }
-    if (from.isBefore(until)) {
-      log.addCheck(from, until, keptFrom);
+    // GitLab may not have logged the newest deliveries yet.
+    Instant checkedUntil = Collections.min(List.of(until, api.now().minus(GitHubDelivery.GRACE)));
+    if (from.isBefore(checkedUntil)) {
+      log.addCheck(from, checkedUntil, keptFrom);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
+import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,7 @@ final class ImportTask implements PeriodicTask {
   private final ApiConnection connection;
   private final ConnectionStore journals;
   private final Importer importer;
+  private final Function<GitLabApi, GitLabReconciler> reconcilers;
   private final JobWait job;
   private final Duration interval;
   private final Clock clock;
@@ -53,12 +56,14 @@ final class ImportTask implements PeriodicTask {
       ApiConnection connection,
       ConnectionStore journals,
       Importer importer,
+      Function<GitLabApi, GitLabReconciler> reconcilers,
       JobWait job,
       Duration interval,
       Clock clock) {
     this.connection = connection;
     this.journals = journals;
     this.importer = importer;
+    this.reconcilers = reconcilers;
     this.job = job;
     this.interval = interval;
     this.clock = clock;
@@ -73,10 +78,14 @@ final class ImportTask implements PeriodicTask {
       return;
     }
     ImportPlan plan = plan();
+    if (connection.hasWebhook() && connection.api() instanceof ApiConfig.GitLab gitlab) {
+      GitLabApi api = new GitLabApi(gitlab, key.org(), Sleeper.SYSTEM, LOG::info);
+      reconcilers.apply(api).runBeforeImport(importer.cutoff(plan), job);
+    }
     job.await();
     Importer.Result result;
     try {
-      if (checkpoint.isPresent() && wasConnectedAfter(checkpoint.get())) {
+      if (checkpoint.isPresent() && needsFullImport(checkpoint.get(), start)) {
         importer.forgetLastImport(); // The new access may show objects that were skipped.
       }
       result = importer.run(plan);
@@ -96,11 +105,13 @@ final class ImportTask implements PeriodicTask {
 
   private boolean isDue(ImportCheckpoint checkpoint, Instant now) {
     Duration pause = connection.hasWebhook() ? INTERVAL_WITH_WEBHOOKS : interval;
-    return wasConnectedAfter(checkpoint) || !now.isBefore(checkpoint.startedAt().plus(pause));
+    return needsFullImport(checkpoint, now) || !now.isBefore(checkpoint.startedAt().plus(pause));
   }
 
-  private boolean wasConnectedAfter(ImportCheckpoint checkpoint) {
-    return connection.connectedAt().isAfter(checkpoint.startedAt());
+  /** A checkpoint in the future comes from a wrong clock, and could hide a later connect. */
+  private boolean needsFullImport(ImportCheckpoint checkpoint, Instant now) {
+    return connection.connectedAt().isAfter(checkpoint.startedAt())
+        || checkpoint.startedAt().isAfter(now);
   }
 
   private ImportPlan plan() {

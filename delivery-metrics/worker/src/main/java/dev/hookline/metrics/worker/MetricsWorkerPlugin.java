@@ -12,6 +12,7 @@ import dev.hookline.importer.gitea.CommitFetcher;
 import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.importer.github.ParentFetcher;
 import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
@@ -145,7 +146,13 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
     Importer importer =
         new Importer(org, config.requireWriter(), gateway, journal, LOG::warn, progressLog());
     return new ImportTask(
-        connection, journals, importer, job, config.imports().interval(), Clock.systemUTC());
+        connection,
+        journals,
+        importer,
+        api -> new GitLabReconciler(api, org, config.requireWriter(), gateway::offer),
+        job,
+        config.imports().interval(),
+        Clock.systemUTC());
   }
 
   /** An import reports each event that it sends, which is too much for the log. */

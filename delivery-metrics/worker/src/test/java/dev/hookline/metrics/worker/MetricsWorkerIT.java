@@ -2,6 +2,7 @@ package dev.hookline.metrics.worker;
 
 import static dev.hookline.clients.JsonObjects.object;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -119,7 +120,14 @@ class MetricsWorkerIT extends WorkerFixture {
       for (int minutes : List.of(1, 30, 62, 64)) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
         ApiConnection connection = ApiConnection.ofFile(store, key).orElseThrow();
-        new ImportTask(connection, journals, importer, tables::flush, Duration.ofHours(1), clock)
+        new ImportTask(
+                connection,
+                journals,
+                importer,
+                gitlab -> fail("GitHub has no such step"),
+                tables::flush,
+                Duration.ofHours(1),
+                clock)
             .runOnce();
         titles.add(
             tables.lines(

@@ -64,6 +64,15 @@ public final class GitLabHooks implements AutoCloseable {
     return lists.computeIfAbsent(path, unused -> new CopyOnWriteArrayList<>());
   }
 
+  /** Answers another server's request about the group or its hooks; false for any other request. */
+  public boolean respondIfAboutGroup(Context request) {
+    boolean isAboutGroup = request.path().matches("/api/v4/groups/acme(/hooks.*)?");
+    if (isAboutGroup) {
+      respond(request);
+    }
+    return isAboutGroup;
+  }
+
   private void respond(Context request) {
     requests.incrementAndGet();
     request.res().setDateHeader("Date", clock.now().toEpochMilli());

@@ -1,0 +1,156 @@
+package dev.hookline.metrics.worker;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
+import dev.hookline.importer.ImportCheckpoint;
+import dev.hookline.importer.ImportTables;
+import dev.hookline.importer.Importer;
+import dev.hookline.importer.fake.FakeHistoryServer;
+import dev.hookline.importer.fake.GitLabProjects;
+import dev.hookline.importer.fake.GitLabWebhooks;
+import dev.hookline.reconciler.EventTables;
+import dev.hookline.reconciler.GitLabReconciler;
+import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.GitLabApi;
+import dev.hookline.reconciler.fake.FakeApiServer;
+import dev.hookline.reconciler.fake.GitLabHooks;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.worker.ApiConnection;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One worker imports from GitLab while another recovers the deliveries of the same events. */
+class TwoWorkersImportIT {
+
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final ConnectionStore.Key KEY = new ConnectionStore.Key("acme", "gitlab");
+
+  @AutoClose
+  private final FakeHistoryServer server =
+      new FakeHistoryServer(
+          Instant.now().minus(Duration.ofHours(1)).truncatedTo(ChronoUnit.SECONDS));
+
+  @AutoClose private final GitLabHooks hooks = new GitLabHooks(server);
+
+  @AutoClose
+  private final ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled");
+
+  @TempDir private Path directory;
+  private ApiConfig.GitLab config;
+
+  /** The gateway has refused the only delivery, so both tasks would send its event. */
+  @BeforeEach
+  void missOneDelivery() {
+    GitLabProjects projects = new GitLabProjects(server);
+    server.fault = request -> hooks.respondIfAboutGroup(request) || projects.test(request);
+    hooks.addHook("groups/acme", 7, "acme");
+    List<Webhook> history = new ArrayList<>();
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, history::add);
+    acme.repository("shop").issue(acme.user("ada"), server.now(), "Bug");
+    for (GitLabWebhooks.Event event : GitLabWebhooks.of(history)) {
+      projects.apply(event);
+      hooks.log("groups/acme/hooks/7", EventTables.delivery("acme", event.webhook()), "503");
+    }
+    server.sleep(Duration.ofHours(1));
+    config =
+        Settings.of(
+            ApiConfig.GitLab.class,
+            Map.of("url", server.url().toString(), "token", FakeApiServer.TOKEN));
+  }
+
+  @Test
+  void aReconcilerThatPausesBeforeItSendsRepeatsOnlyAKnownId() throws Exception {
+    Predicate<OutgoingDelivery> pausedGateway =
+        delivery -> {
+          assertThatCode(importTask(this::store)::runOnce).doesNotThrowAnyException();
+          return store(delivery);
+        };
+
+    assertThat(reconciler(api(), pausedGateway).run(List.of(), tables::flush).redelivered())
+        .isOne();
+    assertThat(issueEvents()).hasSize(1);
+  }
+
+  @Test
+  void anImportThatPausesBeforeItSendsAddsNoEvent() throws Exception {
+    List<OutgoingDelivery> late = new ArrayList<>();
+    importTask(late::add).runOnce();
+
+    reconciler(api(), this::store).run(List.of(), tables::flush);
+    late.forEach(this::store);
+
+    assertThat(issueEvents()).hasSize(1);
+  }
+
+  @Test
+  void aCheckpointInTheFutureDelaysNoImport() throws Exception {
+    ConnectionStore journals = new ConnectionStore(directory);
+    Instant ahead = Instant.now().plus(Duration.ofDays(2));
+    new ImportCheckpoint(ahead, server.now(), 0, Optional.empty()).write(journals, KEY);
+
+    importTask(this::store).runOnce();
+
+    assertThat(ImportCheckpoint.read(journals, KEY).orElseThrow().startedAt()).isBefore(ahead);
+  }
+
+  private ImportTask importTask(Consumer<OutgoingDelivery> importedEvents) {
+    ConnectionStore journals = new ConnectionStore(directory);
+    return new ImportTask(
+        new ApiConnection(KEY, config, new Secret("s"), /* hasWebhook= */ true, Instant.EPOCH),
+        journals,
+        new Importer(
+            "acme",
+            tables.writer,
+            importedEvents,
+            journals.file(KEY, "journal"),
+            line -> {},
+            line -> {}),
+        api -> reconciler(api, this::store),
+        tables::flush,
+        Duration.ofHours(1),
+        Clock.systemUTC());
+  }
+
+  private GitLabApi api() {
+    return new GitLabApi(config, "acme", server, line -> {});
+  }
+
+  private GitLabReconciler reconciler(GitLabApi api, Predicate<OutgoingDelivery> gateway) {
+    return new GitLabReconciler(api, "acme", tables.writer, gateway);
+  }
+
+  private boolean store(OutgoingDelivery delivery) {
+    tables.add(delivery, Instant.now());
+    return true;
+  }
+
+  /** The job keeps one event for each id. */
+  private List<String> issueEvents() {
+    return tables.lines(
+        "SELECT DISTINCT event_id FROM normalized_events WHERE event_type = 'issue'");
+  }
+}
