@@ -122,6 +122,26 @@ public final class DerivedTableService {
     }
   }
 
+  /**
+   * Starts a refresh of each table whose last refresh is dated in the future. ClickHouse would
+   * otherwise not refresh it until its clock has reached that time again. Runs as the writer.
+   */
+  public void resumeSchedules() {
+    if (!hasDatabase()) {
+      return;
+    }
+    Sql stalled =
+        Sql.of(
+            "SELECT view FROM system.view_refreshes WHERE database = {own:String} AND last_success_time > now() + 1");
+    List<String> names = client.strings(stalled.bind("own", database));
+    for (Table table : tables()) {
+      if (names.contains(table.name())) {
+        execute("SYSTEM REFRESH VIEW " + database + "." + table.name());
+        report.accept("refreshing " + table.name() + ", because ClickHouse's clock was set back");
+      }
+    }
+  }
+
   /** Returns the full names of the tables whose query reads payloads. */
   public List<String> readingPayloads() {
     String names =
@@ -239,11 +259,15 @@ public final class DerivedTableService {
   }
 
   private List<Table> tables() {
-    // Without the grants for derived tables, a user sees none and may not read their refreshes.
+    return hasDatabase()
+        ? client.list(Sql.of(MANAGED_TABLES).bind("own", database), Table.class)
+        : List.of();
+  }
+
+  /** Without the grants for derived tables, a user sees none and may not read their refreshes. */
+  private boolean hasDatabase() {
     Sql exists = Sql.of("SELECT name FROM system.databases WHERE name = {own:String}");
-    return client.strings(exists.bind("own", database)).isEmpty()
-        ? List.of()
-        : client.list(Sql.of(MANAGED_TABLES).bind("own", database), Table.class);
+    return !client.strings(exists.bind("own", database)).isEmpty();
   }
 
   private void reportError(String error) {

@@ -123,6 +123,28 @@ class DerivedTableServiceIT {
   }
 
   @Test
+  void aTableThatWasRefreshedByAClockThatWasAheadIsRefreshedAgain() {
+    String nextRefresh =
+        "SELECT next_refresh_time > now() + INTERVAL 2 DAY FROM system.view_refreshes WHERE view = 'paid'";
+    run(Password.WRITER, "SYSTEM TEST VIEW hookline_own.paid SET FAKE TIME '2100-01-01 00:00:00'");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(run(Password.WRITER, nextRefresh)).isEqualTo("1"));
+    run(Password.WRITER, "SYSTEM WAIT VIEW hookline_own.paid");
+    run(Password.WRITER, "SYSTEM TEST VIEW hookline_own.paid UNSET FAKE TIME");
+    insert("5");
+
+    new DerivedTableService(as(Password.WRITER), line -> {}).resumeSchedules();
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(run(Password.WRITER, nextRefresh)).isEqualTo("0"));
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(() -> assertThat(read("paid")).isEqualTo("12"));
+  }
+
+  @Test
   void aMissingOrEmptyOrOtherFolderDropsNothing(@TempDir Path other) throws IOException {
     Files.writeString(other.resolve("README.md"), "");
     assertThat(apply(other)).singleElement().asString().contains("another folder");

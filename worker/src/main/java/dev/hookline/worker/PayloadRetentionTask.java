@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -60,8 +61,11 @@ final class PayloadRetentionTask implements PeriodicTask {
   /** Starts the deletions. ClickHouse finishes them in the background, also after a restart. */
   @Override
   public void runOnce() {
+    // The earlier of two clocks, so that one wrong clock deletes nothing early.
+    Instant serverTime = writer.one(Sql.of("SELECT now64(3)"), Instant.class);
+    Instant now = Collections.min(List.of(clock.instant(), serverTime));
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
-    Instant cutoff = clock.instant().minus(retention).truncatedTo(ChronoUnit.DAYS);
+    Instant cutoff = now.minus(retention).truncatedTo(ChronoUnit.DAYS);
     expire("rejected_events", REJECT_TIME, cutoff, () -> Sql.of("true"));
     expire("normalized_events", "received_at", cutoff, () -> prepareEvents(cutoff));
   }

@@ -29,11 +29,13 @@ import java.util.stream.Stream;
 
 /**
  * Runs the background tasks. A task that needs PostgreSQL or a password is off unless that is
- * configured. An installation runs one worker. A {@link WorkerPlugin} adds further tasks.
+ * configured. A second worker does no harm, but takes no work off the first. A {@link WorkerPlugin}
+ * adds further tasks.
  *
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code typed-tables} copies values from new payloads ({@link TypedTablesTask}).
+ *   <li>{@code derived-tables} keeps their refreshes going ({@link DerivedTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
  *   <li>{@code delay} finds events that wait too long for the job ({@link DelayTask}).
@@ -116,6 +118,11 @@ public final class Worker implements AutoCloseable {
     tasks.add(
         new ScheduledTask(
             "erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL));
+    tasks.add(
+        new ScheduledTask(
+            "derived-tables",
+            () -> new DerivedTablesTask(config.requireWriter()),
+            DerivedTablesTask.INTERVAL));
     return tasks;
   }
 

@@ -82,6 +82,18 @@ class PayloadRetentionTaskIT {
   }
 
   @Test
+  void aWorkerWhoseClockIsAheadDeletesNothingEarly() {
+    run(
+        "INSERT INTO normalized_events (event_id, received_at, payload) SELECT 'new', now() - INTERVAL 29 DAY, '{}'");
+    Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofDays(3));
+
+    new PayloadRetentionTask(writer, erasures, Duration.ofDays(30), ahead).runOnce();
+
+    await().atMost(Duration.ofMinutes(2)).until(() -> mutations("NOT is_done") == 0);
+    assertThat(payloads("normalized_events")).containsExactly("new,{},0");
+  }
+
+  @Test
   void aRunWithoutWorkReadsNeitherExpiredNorNewEvents() throws IOException {
     run(
         """

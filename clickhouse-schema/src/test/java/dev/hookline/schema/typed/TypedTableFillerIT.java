@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,20 @@ class TypedTableFillerIT {
                 "SELECT max(n) <= 13 FROM (SELECT count() AS n FROM typed_orders WHERE NOT startsWith(event_id, 'later') GROUP BY _partition_id, _block_number)"))
         .as("at most 13 MB in one insert")
         .containsExactly("1");
+  }
+
+  @Test
+  void aFillerThatResumesAfterThePayloadHasExpiredNeitherDoublesNorClearsARow() {
+    shop.store("e1", "{\"cents\": 7}");
+    TypedTableFiller paused = shop.newFiller();
+    takeTurns(paused, 1);
+    assertThat(shop.read("cents")).as("it has only planned its insert").isEmpty();
+
+    shop.fill(shop.newFiller());
+    shop.expirePayloads();
+    shop.fill(paused);
+
+    assertThat(shop.read("cents")).containsExactly("7");
   }
 
   private void takeTurns(TypedTableFiller filler, int turns) {

@@ -12,6 +12,7 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.worker.WorkerConfig;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ final class CompletenessTracker implements AutoCloseable {
   private final WorkerConfig config;
   private final Outbox outbox;
   private final ClickHouseClient clickHouse;
+  private final InstantSource clock;
   private final ApplicationProgress application = ApplicationProgress.load();
 
   /** The markers that have passed the job, and wait for the application. Newest first. */
@@ -47,18 +49,21 @@ final class CompletenessTracker implements AutoCloseable {
 
   private String waitingFor = "the first check";
 
-  private static final class Marker {
-    final Instant at = Instant.now();
+  private final class Marker {
+    final Instant at = clock.instant();
     @Nullable CatchUp catchUp;
     @Nullable Instant writtenAt;
     boolean isProcessedAnywhere;
 
     boolean isStale() {
-      return at.plus(MAX_MARKER_AGE).isBefore(Instant.now());
+      Duration age = Duration.between(at, clock.instant());
+      return age.isNegative() || age.compareTo(MAX_MARKER_AGE) > 0;
     }
   }
 
-  CompletenessTracker(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
+  CompletenessTracker(
+      WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse, InstantSource clock) {
+    this.clock = clock;
     this.config = config;
     this.outbox = outbox;
     this.clickHouse = clickHouse;
@@ -66,6 +71,8 @@ final class CompletenessTracker implements AutoCloseable {
 
   /** Advances the markers. A new marker starts once the last is complete for any organisation. */
   void poll() {
+    // After the clock was set back, no marker would be newer than such a time.
+    lastComplete.values().removeIf(time -> time.isAfter(clock.instant()));
     // After a restore the job goes back, and has to write a marker's events again.
     written.removeIf(
         old ->

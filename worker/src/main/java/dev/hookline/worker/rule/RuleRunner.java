@@ -16,6 +16,7 @@ import dev.hookline.worker.PeriodicTask;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -73,7 +74,7 @@ public final class RuleRunner implements PeriodicTask {
     this.config = config;
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
-    completeness = new CompletenessTracker(config, outbox, clickhouse);
+    completeness = new CompletenessTracker(config, outbox, clickhouse, Clock.systemUTC());
   }
 
   /**

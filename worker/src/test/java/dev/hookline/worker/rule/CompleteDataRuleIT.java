@@ -1,14 +1,20 @@
 package dev.hookline.worker.rule;
 
+import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
+import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -68,7 +74,31 @@ class CompleteDataRuleIT extends RuleFixture {
 
       awaitRun(runner);
     }
-
     assertThat(table.rows("org")).containsExactly(org);
+    assertMarkersAdvanceAfterTheClockWasAhead();
+  }
+
+  private void assertMarkersAdvanceAfterTheClockWasAhead() {
+    WorkerConfig config = config("slack");
+    AtomicReference<Duration> offset = new AtomicReference<>();
+    AtomicInteger checkpoints = new AtomicInteger();
+    try (CompletenessTracker tracker =
+        new CompletenessTracker(
+            config,
+            table.outbox,
+            config.clickhouse().auditor(),
+            () -> Instant.now().plus(offset.get()))) {
+      for (Duration next : List.of(Duration.ofDays(2), Duration.ZERO)) {
+        offset.set(next);
+        eventually(
+            () -> {
+              flink.stub(
+                  "/jobs/j/checkpoints",
+                  "{\"counts\":{\"completed\":" + checkpoints.incrementAndGet() + "}}");
+              tracker.poll();
+              assertThat(tracker.advance(org)).isPresent();
+            });
+      }
+    }
   }
 }
