@@ -21,7 +21,7 @@ kind: Deployment
 metadata:
   {{- include "hookline.metadata" $this | nindent 2 }}
 spec:
-  # Two workers could count a GitLab event twice, so the old pod ends before the new one starts.
+  # A second worker would only repeat the work, so the old pod ends before the new one starts.
   replicas: 1
   strategy: {type: Recreate}
   selector:
