@@ -1,7 +1,7 @@
 package dev.hookline.metrics.worker;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.config.ConnectionStore;

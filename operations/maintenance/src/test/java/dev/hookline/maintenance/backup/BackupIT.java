@@ -245,7 +245,7 @@ class BackupIT {
               Settings.of(BackupConfig.class, Map.of("to", folder.toString())));
 
       assertThatThrownBy(() -> paused.createIfDue(DAY))
-          .hasMessageContaining("BACKUP_ALREADY_EXISTS");
+          .hasMessageContaining("with the same ID");
     }
 
     assertThat(backups.list()).hasSize(1).isEqualTo(ofOtherWorker);
