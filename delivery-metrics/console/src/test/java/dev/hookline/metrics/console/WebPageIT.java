@@ -107,6 +107,7 @@ class WebPageIT {
                     .formatted(HTML),
             "TSV");
     OwnWebhookChecks.insertEvent(database.writer());
+    run("DROP TABLE fact_progress SYNC");
     run(FACTS_STAY_CURRENT);
   }
 
