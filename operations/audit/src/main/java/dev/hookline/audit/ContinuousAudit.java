@@ -117,11 +117,18 @@ public final class ContinuousAudit implements AutoCloseable {
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
     OffsetRanges inserted = position.next(log.unconfirmed(), committedBefore, maxRecords);
     committedBefore = committed;
+    // Otherwise the status would say "No recent audit" for an interval after a slow first start.
+    boolean canClaimFirstTime =
+        position.completeUntil().equals(Instant.EPOCH)
+            && markers.oldest().filter(ends -> ends.isReachedBy(committedBefore)).isPresent();
     // After a stored failure, wait for the full interval.
     boolean due =
         !history.hasAuditWithin(interval, startedAt)
             || (!history.failed()
-                && (hasBacklog || differedBefore || missingRows.anyIn(log, inserted)));
+                && (hasBacklog
+                    || differedBefore
+                    || canClaimFirstTime
+                    || missingRows.anyIn(log, inserted)));
     if (!due) {
       return Optional.empty();
     }

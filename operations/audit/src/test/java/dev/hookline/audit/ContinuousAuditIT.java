@@ -53,7 +53,7 @@ class ContinuousAuditIT extends AuditedLog {
   @Test
   void theTimeOfAReadOfTheEndsIsClaimedWhenTheBacklogHasReachedThem() throws Exception {
     commit(3, 2);
-    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
       commit(5, 2);
       AuditReport.Coverage caughtUp = audit.poll().orElseThrow().coverage();
@@ -101,6 +101,8 @@ class ContinuousAuditIT extends AuditedLog {
     commit(1, 0);
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
+    }
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       commit(5, 2);
       assertThat(audit.poll()).isEmpty();
       assertThat(audit.poll()).as("duplicates and rejects are no missing rows").isEmpty();
