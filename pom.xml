@@ -539,6 +539,8 @@
                     <RestrictImports>
                       <includeTestCode>true</includeTestCode>
                       <reason>These are another library's private copies: they change without notice.</reason>
+                      <!-- The chaos suite runs the ZooKeeper in Flink's jars, which saves it a download. -->
+                      <exclusions><exclusion>dev.hookline.chaos.stack.ZooKeeperServer</exclusion></exclusions>
                       <bannedImports>
                         <bannedImport>org.testcontainers.shaded.**</bannedImport>
                         <bannedImport>org.apache.flink.shaded.**</bannedImport>

@@ -82,7 +82,7 @@ public final class Importer {
   }
 
   /**
-   * * Sends the missing events.
+   * Sends the missing events.
    *
    * @throws HooklineException if the provider or the gateway stays down
    */

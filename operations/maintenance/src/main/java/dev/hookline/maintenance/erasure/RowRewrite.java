@@ -71,7 +71,7 @@ final class RowRewrite {
   }
 
   /**
-   * * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
+   * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
    *
    * @param condition SQL that selects the rows to change
    * @param newValues an SQL expression for each changed column, by the column's name
