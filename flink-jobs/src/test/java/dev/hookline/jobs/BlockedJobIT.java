@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Figure;
 import dev.hookline.clients.status.Status;
@@ -131,7 +130,7 @@ class BlockedJobIT {
               .keySet()
               .iterator()
               .next();
-      awaitStatus(reader, status -> Completeness.of(status).reason().contains(taskManager));
+      awaitStatus(reader, status -> status.blockedTaskManager().equals(taskManager));
 
       await().atMost(TIMEOUT).until(() -> Files.isDirectory(skip.getParent()));
       Files.createFile(skip);

@@ -120,6 +120,11 @@ public final class Status {
     return jobState;
   }
 
+  /** Returns the resource id of the TaskManager that cannot write a block, or an empty string. */
+  public String blockedTaskManager() {
+    return blockedTaskManager;
+  }
+
   /** Returns how far the application has processed what the job wrote. */
   public ApplicationProgress.Snapshot application() {
     return application;

@@ -146,6 +146,14 @@ class CompletenessTest {
   }
 
   @Test
+  void aBlockedJobNamesItsTaskManager() {
+    status.set(Figure.JOB_BLOCKED, true);
+    status.blockedTaskManager = "tm-2";
+
+    assertThat(Completeness.of(status).reason()).contains("from the TaskManager tm-2.");
+  }
+
+  @Test
   void deletedEventsAreNotJustBehind() {
     status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));
 
