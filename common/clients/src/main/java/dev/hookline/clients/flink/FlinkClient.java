@@ -232,7 +232,7 @@ public final class FlinkClient {
                   new Subtask(
                       subtask.path("subtask").asInt(),
                       subtask.path("status").asText(),
-                      subtask.path("taskmanager-id").asText("").replace("(unassigned)", "")));
+                      taskManagerOf(subtask)));
             }
           }
           return tasks;
@@ -331,9 +331,13 @@ public final class FlinkClient {
     return metrics;
   }
 
-  /** Returns the resource id of the TaskManager that reports a metric. */
+  /** Returns the resource id of the TaskManager that reports a metric; empty if it is gone. */
   public FlinkResult<String> taskManagerOf(SubtaskMetric metric) {
-    return attempt(() -> get(metric.path()).path("taskmanager-id").asText());
+    return attempt(() -> taskManagerOf(get(metric.path())));
+  }
+
+  private static String taskManagerOf(JsonNode subtask) {
+    return subtask.path("taskmanager-id").asText("").replace("(unassigned)", "");
   }
 
   /** Returns the failure that caused the job's last restart. */

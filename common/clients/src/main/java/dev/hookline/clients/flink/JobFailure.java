@@ -20,6 +20,6 @@ public record JobFailure(Instant at, String cause, String taskManager) {
         Instant.ofEpochMilli(entry.path("timestamp").asLong()),
         ErrorText.truncate(
             ErrorText.rootCause(entry.path("stacktrace").asText()), MAX_CAUSE_LENGTH),
-        entry.path("taskManagerId").asText(""));
+        entry.path("taskManagerId").asText("").replace("(unassigned)", ""));
   }
 }
