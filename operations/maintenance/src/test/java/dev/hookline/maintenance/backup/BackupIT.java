@@ -244,8 +244,7 @@ class BackupIT {
                   proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline"),
               Settings.of(BackupConfig.class, Map.of("to", folder.toString())));
 
-      assertThatThrownBy(() -> paused.createIfDue(DAY))
-          .hasMessageContaining("with the same ID");
+      assertThatThrownBy(() -> paused.createIfDue(DAY)).hasMessageContaining("with the same ID");
     }
 
     assertThat(backups.list()).hasSize(1).isEqualTo(ofOtherWorker);
