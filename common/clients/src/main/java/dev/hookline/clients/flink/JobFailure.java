@@ -7,7 +7,7 @@ import java.time.Instant;
  * A failure that restarted the job.
  *
  * @param cause the root cause, in one line
- * @param taskManager the resource id of the failed task's TaskManager; empty if there is none
+ * @param taskManager the resource id of the failed task's TaskManager; empty for a global failure
  */
 public record JobFailure(Instant at, String cause, String taskManager) {
 
