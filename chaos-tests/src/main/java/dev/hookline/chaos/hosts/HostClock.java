@@ -2,10 +2,12 @@ package dev.hookline.chaos.hosts;
 
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.PrivateFile;
+import dev.hookline.standalone.servers.clickhouse.ChdbLibrary;
 import dev.hookline.standalone.servers.debian.DebianPackage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -18,10 +20,27 @@ public final class HostClock {
   private static final String LIBRARY = "usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
 
   private final Path offsetFile;
+  private final List<String> variables;
 
-  HostClock(Path directory) {
+  private HostClock(Path directory, List<String> variables) {
     this.offsetFile = directory.resolve("clock-offset");
+    this.variables = variables;
     setOffset(Duration.ZERO);
+  }
+
+  /** Returns a clock that keeps its offset in the given directory. */
+  public static HostClock of(Path directory) {
+    return new HostClock(directory, List.of());
+  }
+
+  /**
+   * Returns a clock for the embedded ClickHouse.
+   *
+   * @param readable a directory that the engine may read from its sandbox
+   */
+  public static HostClock ofClickHouse(Path directory, Path readable) {
+    String agent = EngineClockAgent.option(directory.resolve("agent.jar"), ChdbLibrary.fetch());
+    return new HostClock(readable, List.of("JAVA_TOOL_OPTIONS=" + agent));
   }
 
   /** Returns the installed library, or else downloads it. */
@@ -40,14 +59,18 @@ public final class HostClock {
   }
 
   List<String> commandPrefix() {
-    return List.of(
-        "env",
-        "LD_PRELOAD=" + library(line -> {}),
-        "FAKETIME_TIMESTAMP_FILE=" + offsetFile,
-        "FAKETIME_CACHE_DURATION=1",
-        "FAKETIME_DONT_FAKE_MONOTONIC=1",
-        // With this workaround for older systems, each timed wait of a JVM ends at once.
-        "FAKETIME_FORCE_MONOTONIC_FIX=0",
-        "NO_FAKE_STAT=1");
+    List<String> prefix =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "LD_PRELOAD=" + library(line -> {}),
+                "FAKETIME_TIMESTAMP_FILE=" + offsetFile,
+                "FAKETIME_CACHE_DURATION=1",
+                "FAKETIME_DONT_FAKE_MONOTONIC=1",
+                // With this workaround for older systems, each timed wait of a JVM ends at once.
+                "FAKETIME_FORCE_MONOTONIC_FIX=0",
+                "NO_FAKE_STAT=1"));
+    prefix.addAll(variables);
+    return prefix;
   }
 }

@@ -47,28 +47,28 @@ public final class Hosts implements AutoCloseable {
 
   private final Path directory;
   private final List<String> names;
+  private final Map<String, HostClock> clocks;
   private final Map<String, ChildProcess> keepers = new ConcurrentHashMap<>();
-  private final Map<String, HostClock> clocks = new ConcurrentHashMap<>();
   private final Map<String, NetworkPartition> isolations = new ConcurrentHashMap<>();
 
-  private Hosts(Path directory, List<String> names) {
+  private Hosts(Path directory, List<String> names, Map<String, HostClock> clocks) {
     this.directory = directory;
     this.names = List.copyOf(names);
+    this.clocks = Map.copyOf(clocks);
   }
 
   /**
    * Creates the hosts. This JVM must run in a {@link PrivateNetwork}.
    *
    * @param names the names of their processes
-   * @param withClocks those whose clock can be set, which slows each reading of it
+   * @param clocks the clocks that can be set, by host; that slows each reading of them
    */
-  public static Hosts create(Path directory, List<String> names, List<String> withClocks) {
+  public static Hosts create(Path directory, List<String> names, Map<String, HostClock> clocks) {
     if (!PrivateNetwork.isEntered()) {
       throw new IllegalStateException("hosts would change the network of this machine");
     }
-    Hosts hosts = new Hosts(directory, names);
+    Hosts hosts = new Hosts(directory, names, clocks);
     try {
-      withClocks.forEach(name -> hosts.clocks.put(name, new HostClock(directory.resolve(name))));
       names.forEach(hosts::add);
       hosts.shell(START_ROUTER);
       return hosts;

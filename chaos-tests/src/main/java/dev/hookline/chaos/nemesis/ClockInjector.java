@@ -53,6 +53,10 @@ final class ClockInjector implements FaultInjector {
 
   /** Asks the process itself for the time. A JVM writes it above a thread dump. */
   private Instant readClock() {
+    if (service.equals(stack.clickHouse())) {
+      String seconds = stack.sql().text("SELECT toUnixTimestamp(now())", "TSV");
+      return Instant.ofEpochSecond(Long.parseLong(seconds.strip()));
+    }
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
     List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
     String dump = CommandOutput.of(stack.directory().root(), Await.TIMEOUT, command).text();

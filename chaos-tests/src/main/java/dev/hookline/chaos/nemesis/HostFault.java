@@ -30,6 +30,7 @@ public enum HostFault implements FaultKind {
   CLOCK_GATEWAY(GATEWAY),
   CLOCK_TASKMANAGER(JOB),
   CLOCK_BROKER(KAFKA),
+  CLOCK_CLICKHOUSE(CLICKHOUSE),
   EMPTY_BROKER(KAFKA),
   TRUNCATE_SEGMENT(KAFKA),
   CORRUPT_SEGMENT(KAFKA),
@@ -82,6 +83,7 @@ public enum HostFault implements FaultKind {
           CLOCK_GATEWAY,
           CLOCK_TASKMANAGER,
           CLOCK_BROKER,
+          CLOCK_CLICKHOUSE,
           DAMAGE_CHECKPOINT ->
           false;
       default -> true;

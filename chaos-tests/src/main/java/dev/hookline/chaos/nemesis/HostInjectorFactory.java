@@ -51,6 +51,7 @@ final class HostInjectorFactory {
       case CLOCK_GATEWAY -> new ClockInjector(stack, gateway, fault);
       case CLOCK_TASKMANAGER -> new ClockInjector(stack, taskManager, fault);
       case CLOCK_BROKER -> new ClockInjector(stack, brokers::leader, fault);
+      case CLOCK_CLICKHOUSE -> new ClockInjector(stack, clickHouse, fault);
       case EMPTY_BROKER -> new BrokerDiskInjector(stack, Damage.DELETED);
       case TRUNCATE_SEGMENT -> new BrokerDiskInjector(stack, Damage.TRUNCATED);
       case CORRUPT_SEGMENT -> new BrokerDiskInjector(stack, Damage.CORRUPTED);

@@ -1,9 +1,12 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.chaos.hosts.HostClock;
 import dev.hookline.chaos.hosts.Hosts;
 import dev.hookline.standalone.servers.DataDirectory;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,8 @@ final class HostSettings {
       metadata.max.idle.interval.ms=500
       """;
 
+  private static final String CLICKHOUSE = "clickhouse";
+
   private static final List<String> WITH_CLOCKS =
       List.of("kafka-1", "kafka-2", "kafka-3", "gateway-2", "flink-tm-1", "flink-tm-2");
 
@@ -30,7 +35,6 @@ final class HostSettings {
           "flink-jobmanager-2",
           ZooKeeperServer.NAME,
           "redis",
-          "clickhouse",
           "worker");
 
   private static final String FLINK =
@@ -58,8 +62,13 @@ final class HostSettings {
   private HostSettings() {}
 
   static Hosts createHosts(Path stackDirectory) {
-    List<String> names = Stream.concat(WITH_CLOCKS.stream(), WITHOUT_CLOCKS.stream()).toList();
-    return Hosts.create(stackDirectory.resolve("hosts"), names, WITH_CLOCKS);
+    Path directory = stackDirectory.resolve("hosts");
+    Map<String, HostClock> clocks = new LinkedHashMap<>();
+    WITH_CLOCKS.forEach(name -> clocks.put(name, HostClock.of(directory.resolve(name))));
+    Path conf = new DataDirectory(stackDirectory).data(CLICKHOUSE).resolve("conf");
+    clocks.put(CLICKHOUSE, HostClock.ofClickHouse(directory.resolve(CLICKHOUSE), conf));
+    List<String> names = Stream.concat(clocks.keySet().stream(), WITHOUT_CLOCKS.stream()).toList();
+    return Hosts.create(directory, names, clocks);
   }
 
   /** Returns the options of one of Flink's processes, as {@code -D} arguments. */
