@@ -45,7 +45,7 @@ class ScheduleTest {
             PipelineFault.RESTORE_CLICKHOUSE,
             PipelineFault.LOSE_FLINK_STATE,
             PipelineFault.LOSE_KAFKA));
-    assertThat(List.of(EveryFaultIT.SCHEDULE, KillLeaderIT.SCHEDULE))
+    assertThat(List.of(EveryFaultIT.SCHEDULE, ClusterIT.ON_ONE_HOST))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
         .containsExactlyInAnyOrderElementsOf(expected);

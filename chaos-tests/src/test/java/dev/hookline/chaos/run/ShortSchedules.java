@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.chaos.hosts.PrivateNetwork;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.PipelineFault;
@@ -41,6 +42,13 @@ final class ShortSchedules {
         Stream.of(kinds).map(kind -> new ScheduleStep(List.of(fault(kind)), true)).toList();
     return new Schedule(
         seed, List.of(kinds).contains(PipelineFault.KILL_LEADER) ? 3 : 1, steps, MIN_TRAFFIC);
+  }
+
+  /** Adds a step to a schedule, in which all the given faults start at once. */
+  static Schedule followedBy(Schedule schedule, FaultKind... kinds) {
+    List<ScheduleStep> steps = new ArrayList<>(schedule.steps());
+    steps.add(new ScheduleStep(Stream.of(kinds).map(ShortSchedules::fault).toList(), true));
+    return new Schedule(schedule.seed(), schedule.brokers(), steps, schedule.minTraffic());
   }
 
   /** Returns a schedule with up to three faults at a time, and no wait for the job's recovery. */
@@ -99,7 +107,7 @@ final class ShortSchedules {
             /* schedules= */ 1,
             /* maxDuration= */ Optional.empty(),
             kinds,
-            /* hosts= */ false,
+            /* hosts= */ PrivateNetwork.isEntered(),
             ROOT,
             Path.of(System.getProperty("hookline.dist")),
             ROOT.resolve("chaos-tests/target/chaos"));

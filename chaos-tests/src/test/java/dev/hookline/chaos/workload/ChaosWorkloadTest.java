@@ -76,7 +76,7 @@ class ChaosWorkloadTest {
     }
   }
 
-  /** Otherwise NotVacuous fails. KillLeaderIT and EveryFaultIT send at least 300 of these seeds. */
+  /** Otherwise NotVacuous fails. ClusterIT and EveryFaultIT send at least 300 of these seeds. */
   @ParameterizedTest
   @ValueSource(longs = {2, 20_268})
   void theDeliveriesGiveEveryTypeOfObject(long seed) {
