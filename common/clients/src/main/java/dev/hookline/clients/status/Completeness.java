@@ -60,8 +60,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   /** The job reads this many records in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
 
-  private static final Completeness UNKNOWN =
-      warning("Status unknown", "A component did not respond in time. It may be slow or down.");
+  private static final String UNKNOWN = "Status unknown";
 
   static Completeness bad(String title, String reason) {
     return new Completeness(Level.BAD, title, reason, null);
@@ -69,6 +68,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
 
   static Completeness warning(String title, String reason) {
     return new Completeness(Level.WARNING, title, reason, null);
+  }
+
+  private static Completeness unknown(String component) {
+    return warning(UNKNOWN, component + " did not respond in time. It may be slow or down.");
   }
 
   /** Evaluates a status for all organisations. */
@@ -104,7 +107,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
       return bad("ClickHouse has lost data", LOST_FILES);
     }
     if (status.isUnknown(CLICKHOUSE)) {
-      return UNKNOWN;
+      return unknown("ClickHouse");
     }
     if (!status.isUp(CLICKHOUSE)) {
       return bad(
@@ -159,15 +162,18 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     if (failure.isPresent()) {
       return bad("Some metrics are stale", failure.get());
     }
-    if (Stream.of(GATEWAY, ADMIN, JOB).anyMatch(status::isUnknown)) {
-      return UNKNOWN;
+    if (status.isUnknown(GATEWAY) || status.isUnknown(ADMIN)) {
+      return unknown("The gateway");
+    }
+    if (status.isUnknown(JOB)) {
+      return unknown("Flink's JobManager");
     }
     Health worker = status.components().getOrDefault(WORKER, Health.UP);
     return lagReason(status)
         .or(() -> status.application.lagReason(org, worker.state() == Health.State.DOWN))
         .map(reason -> warning("Data is behind", reason))
         .or(() -> concern)
-        .or(() -> status.unknownDelay.map(reason -> warning(UNKNOWN.title(), reason)))
+        .or(() -> status.unknownDelay.map(reason -> warning(UNKNOWN, reason)))
         .orElseGet(() -> byAudit(status, org));
   }
 

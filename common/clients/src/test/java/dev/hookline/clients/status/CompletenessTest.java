@@ -62,11 +62,12 @@ class CompletenessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"GATEWAY", "ADMIN", "JOB", "CLICKHOUSE"})
-  void aSlowComponentIsNeitherCalledDownNorHealthy(Component component) {
+  @CsvSource({"GATEWAY, gateway", "ADMIN, gateway", "JOB, JobManager", "CLICKHOUSE, ClickHouse"})
+  void aSlowComponentIsNamedAndNeitherCalledDownNorHealthy(Component component, String name) {
     status.components().put(component, Health.unknown("timed out"));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Status unknown");
+    assertThat(Completeness.of(status).reason()).contains(name);
     assertThat(status.isHealthy()).isFalse();
   }
 
