@@ -170,6 +170,10 @@ public final class GatewayMetrics {
         .increment();
   }
 
+  boolean hasClockError() {
+    return clockError.get().isPresent();
+  }
+
   /** Returns {@code failing} and {@code clock_error} for the status, each only while it applies. */
   public ObjectNode describeFaults() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();

@@ -177,11 +177,24 @@ final class WebhookHandler {
       Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
         .validateBody(delivery)
+        .map(this::retryIfClockIsWrong)
         .or(() -> validator.reserveBuffer(delivery, permit))
         .or(() -> validator.validateJson(delivery))
         .or(() -> validator.validateTimestamp(delivery))
         .map(PendingResponse::of)
         .orElseGet(() -> identify(delivery, deadline));
+  }
+
+  /**
+   * A clock that is behind makes a report's times look invalid, and its sender would not send it
+   * again after a 400.
+   */
+  private WebhookResponse retryIfClockIsWrong(WebhookResponse invalidReport) {
+    return metrics.hasClockError()
+        ? WebhookResponse.problem(
+            Problem.NOT_CONFIRMED,
+            "the report's times cannot be checked, because the gateway's clock differs from Kafka's; send it again")
+        : invalidReport;
   }
 
   private PendingResponse identify(Delivery delivery, Deadline deadline) {

@@ -22,6 +22,8 @@ import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import dev.hookline.standalone.servers.LoopbackPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,10 +64,14 @@ class WebhookHandlerTest {
   private final WebhookHandler handler = handler(store, Optional.of("topic"));
 
   private WebhookHandler handler(IdempotencyStore claimStore, Optional<String> topicId) {
+    Map<String, List<WebhookSecret>> secrets =
+        Map.of(
+            "github", WebhookSecret.listOf(Configs.SECRET),
+            "api", WebhookSecret.listOf(Configs.NEXT_SECRET));
+    Map<String, OrganisationConfig> organisations =
+        Map.of("acme", new OrganisationConfig(secrets, Optional.empty()));
     return new WebhookHandler(
-        new DeliveryValidator(
-            new OrganisationRegistry(
-                Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
+        new DeliveryValidator(new OrganisationRegistry(organisations, new GatewayMetrics())),
         new RecordLimit(Size.parse("1MiB")),
         new ClaimService(claimStore, () -> topicId),
         publisher,
@@ -253,5 +259,27 @@ class WebhookHandlerTest {
         .contains("1048502 bytes", "1MiB", "kafka.maxRecordSize");
     assertThat(publisher.outcomes).isEmpty();
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
+  }
+
+  @Test
+  void aReportOfTheFutureIsRetriedWhileKafkaRefusesTheGatewaysClock() {
+    Map<String, String> headers =
+        Map.of("content-type", "application/json", "authorization", "Bearer next-secret");
+    Delivery report =
+        new Delivery(
+            "acme",
+            "api",
+            name -> Optional.ofNullable(headers.get(name.toLowerCase(Locale.ROOT))),
+            "{\"id\": \"1\", \"service\": \"shop\", \"opened_at\": \"1970-01-03T00:00:00Z\"}"
+                .getBytes(UTF_8),
+            Instant.EPOCH,
+            "incident");
+    WebhookResponse invalid = response(handler.handle(report, permit, Deadline.in(LONG)));
+    assertThat(invalid.status()).isEqualTo(400);
+    assertThat(invalid.fields().path("detail").asText()).contains("opened_at");
+
+    metrics.registerClockError(() -> Optional.of("the timestamp is out of range"));
+
+    assertThat(response(handler.handle(report, permit, Deadline.in(LONG))).status()).isEqualTo(503);
   }
 }
