@@ -215,7 +215,6 @@ services:
     restart: "no"
 
   # Runs the background tasks, such as audits, typed tables and reconciliation. Alerts need HOOKLINE_OUTBOX.
-  # One only: two could count a GitLab event twice.
   worker:
     <<: *ours
     image: hookline/worker:local
