@@ -60,8 +60,8 @@ final class ClockInjector implements FaultInjector {
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
     List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
     String dump = CommandOutput.of(stack.directory().root(), Await.TIMEOUT, command).text();
-    String time = dump.lines().skip(1).findFirst().orElse(dump).replace(' ', 'T');
-    return LocalDateTime.parse(time).atZone(ZoneId.systemDefault()).toInstant();
+    String time = dump.lines().filter(line -> line.matches("[\\d-]{10} [\\d:]{8}")).findFirst().orElse(dump);
+    return LocalDateTime.parse(time.replace(' ', 'T')).atZone(ZoneId.systemDefault()).toInstant();
   }
 
   @Override
