@@ -60,7 +60,8 @@ final class ClockInjector implements FaultInjector {
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
     List<String> command = List.of(jcmd, Long.toString(service.pid()), "Thread.print");
     String dump = CommandOutput.of(stack.directory().root(), Await.TIMEOUT, command).text();
-    String time = dump.lines().filter(line -> line.matches("[\\d-]{10} [\\d:]{8}")).findFirst().orElse(dump);
+    String time =
+        dump.lines().filter(line -> line.matches("[\\d-]{10} [\\d:]{8}")).findFirst().orElse(dump);
     return LocalDateTime.parse(time.replace(' ', 'T')).atZone(ZoneId.systemDefault()).toInstant();
   }
 

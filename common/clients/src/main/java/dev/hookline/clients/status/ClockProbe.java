@@ -129,7 +129,9 @@ final class ClockProbe {
                 difference.isNegative() ? "behind" : "ahead of");
     return clock.isGateway() && clock.differsFrom(median, MAX_GATEWAY_DIFFERENCE)
         ? Completeness.bad(
-            title, reason + " Until then, deliveries with a signed timestamp can get 401. From an hour ahead or a day behind, Kafka refuses all its events.")
+            title,
+            reason
+                + " Until then, deliveries with a signed timestamp can get 401. From an hour ahead or a day behind, Kafka refuses all its events.")
         : Completeness.warning(title, reason);
   }
 }
