@@ -42,6 +42,9 @@ GRANT SELECT ON system.view_refreshes TO hookline_auditor;
 -- After a restart of the server, the sink looks for a block in the recent parts.
 GRANT SELECT ON system.parts TO hookline_job;
 
+-- Only replicated tables need it: the sink lets a replica catch up before it takes a block for missing.
+GRANT SYSTEM SYNC REPLICA ON ${database}.* TO hookline_job;
+
 -- The status checks that the server syncs its parts.
 GRANT SELECT ON system.merge_tree_settings TO hookline_auditor;
 
