@@ -121,7 +121,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param flushInterval the maximum time that hourly rows and rejects are buffered
    * @param retryBudget how long the job retries while the server is unavailable; then it fails and
    *     restarts from its checkpoint
-   * @param maxUncommitted compressed size of the uncommitted events that each subtask may hold
+   * @param maxUncommitted compressed size of the uncommitted events that each subtask keeps in
+   *     memory
    * @param rejectedBlocksDirectory path or URI for blocks whose data the server rejects
    */
   public record ClickHouse(

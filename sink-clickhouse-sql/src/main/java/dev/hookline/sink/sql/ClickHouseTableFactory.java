@@ -48,9 +48,11 @@ public final class ClickHouseTableFactory
     try {
       StoredTable stored =
           StoredTable.read(options.connection(), options.target(declared.suggestedSchema()));
-      TableMapping mapping = new TableMapping(declared, stored);
+      TableMapping mapping =
+          new TableMapping(
+              declared, stored, helper.getOptions().getOptional(ConnectorOptions.PARTITION_COLUMN));
       mapping.validate();
-      options.sink(mapping.row()).validateTarget();
+      mapping.sink(options.builder()).validateTarget();
       return new ClickHouseTableSink(options, mapping, Clock.systemUTC());
     } catch (TargetValidationException e) {
       throw new ValidationException(e.getMessage(), e);
@@ -58,7 +60,7 @@ public final class ClickHouseTableFactory
       // Without its cause, because Flink's SQL client shows only the root cause.
       throw new ValidationException(
           "the table's definition cannot be read from %s: %s. Check 'url', 'username', 'password' and 'database-name'"
-              .formatted(options.connection().endpoint(), e.getMessage()));
+              .formatted(options.connection().addresses(), e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ValidationException("the validation of the table was interrupted", e);

@@ -1,6 +1,10 @@
 package dev.hookline.sink.sql;
 
+import dev.hookline.sink.clickhouse.ClickHouseSink;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.datastream.DataStreamSink;
 import org.apache.flink.table.api.ValidationException;
@@ -34,7 +38,9 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
   }
 
   @Override
+  @SuppressWarnings("deprecation") // Flink 1.20 lacks the successor of getTargetColumns
   public SinkRuntimeProvider getSinkRuntimeProvider(Context context) {
+    context.getTargetColumns().ifPresent(this::requireAllColumns);
     // No lambda: in Flink 1.20, this method is not the interface's abstract method.
     return new DataStreamSinkProvider() {
       @Override
@@ -45,14 +51,39 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
                 .values()
                 .getOptional(FactoryUtil.SINK_PARALLELISM)
                 .orElse(input.getParallelism());
+        ClickHouseSink<RowData> sink = mapping.sink(options.builder());
+        DataStream<RowData> valid =
+            options.values().get(ConnectorOptions.SKIP_INVALID_ROWS)
+                ? validRows(input, sink)
+                : input;
         DataStream<RowData> rows =
-            mapping.declared().hasPrimaryKey() ? withVersions(input, parallelism, context) : input;
-        return rows.sinkTo(options.sink(mapping.row()))
-            .uid(options.uid())
-            .name(options.uid())
-            .setParallelism(parallelism);
+            mapping.declared().hasPrimaryKey() ? withVersions(valid, parallelism, context) : valid;
+        return rows.sinkTo(sink).uid(options.uid()).name(options.uid()).setParallelism(parallelism);
       }
     };
+  }
+
+  /** Flink fills the other columns with NULL, which would replace the stored values of the key. */
+  private void requireAllColumns(int[][] targetColumns) {
+    List<String> names = mapping.declared().type().getFieldNames();
+    List<String> missing = new ArrayList<>(names);
+    Stream.of(targetColumns)
+        .filter(path -> path.length == 1)
+        .forEach(path -> missing.remove(names.get(path[0])));
+    if (mapping.declared().hasPrimaryKey() && targetColumns.length > 0 && !missing.isEmpty()) {
+      throw new ValidationException(
+          ("the INSERT leaves out %s, but a change replaces the whole row of its key: list all columns."
+                  + " To update only some, append to a CoalescingMergeTree, without a PRIMARY KEY and at least once")
+              .formatted(missing));
+    }
+  }
+
+  private DataStream<RowData> validRows(DataStream<RowData> input, ClickHouseSink<RowData> sink) {
+    return input
+        .filter(new InvalidRowFilter(sink.validator()))
+        .uid(options.uid() + "-valid")
+        .name("Valid rows")
+        .setParallelism(input.getParallelism());
   }
 
   private void requireUnusedUid(DataStream<RowData> input) {
@@ -70,7 +101,7 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
    */
   private DataStream<RowData> withVersions(
       DataStream<RowData> input, int parallelism, Context context) {
-    DataStream<RowData> changes = input.keyBy(new PrimaryKeySelector(mapping.primaryKey()));
+    DataStream<RowData> changes = input.keyBy(new EncodedKeySelector(mapping.primaryKey()));
     if (mapping.positionFields().length > 0) {
       MovedRowDeleter moves =
           new MovedRowDeleter(mapping.declared().type(), mapping.positionFields(), context);

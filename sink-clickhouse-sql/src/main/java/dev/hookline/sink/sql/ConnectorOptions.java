@@ -9,11 +9,12 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
-import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.flink.configuration.ConfigOption;
 import org.apache.flink.configuration.MemorySize;
 import org.apache.flink.configuration.ReadableConfig;
@@ -49,6 +50,16 @@ record ConnectorOptions(ReadableConfig values) {
       key("sink.buffer-flush.interval").durationType().noDefaultValue();
   static final ConfigOption<MemorySize> MAX_UNCOMMITTED =
       key("sink.max-uncommitted-size").memoryType().noDefaultValue();
+  static final ConfigOption<String> BLOCKS =
+      key("sink.blocks-directory").stringType().defaultValue("");
+  static final ConfigOption<MemorySize> MAX_BLOCK_FILES =
+      key("sink.max-block-files-size").memoryType().noDefaultValue();
+  static final ConfigOption<String> PARTITION_COLUMN =
+      key("sink.partition-column").stringType().noDefaultValue();
+  static final ConfigOption<List<String>> STRICT_VIEWS =
+      key("sink.strict-views").stringType().asList().noDefaultValue();
+  static final ConfigOption<Boolean> SKIP_INVALID_ROWS =
+      key("sink.skip-invalid-rows").booleanType().defaultValue(false);
   static final ConfigOption<String> REJECTED_BLOCKS =
       key("sink.rejected-blocks-directory").stringType().defaultValue("");
   static final ConfigOption<Map<String, String>> SERVER_SETTINGS =
@@ -69,6 +80,11 @@ record ConnectorOptions(ReadableConfig values) {
           MAX_SIZE,
           FLUSH_INTERVAL,
           MAX_UNCOMMITTED,
+          BLOCKS,
+          MAX_BLOCK_FILES,
+          PARTITION_COLUMN,
+          STRICT_VIEWS,
+          SKIP_INVALID_ROWS,
           REJECTED_BLOCKS,
           SERVER_SETTINGS);
 
@@ -78,14 +94,16 @@ record ConnectorOptions(ReadableConfig values) {
         + values.getOptional(UID).orElse(values.get(DATABASE) + "." + values.get(TABLE));
   }
 
+  /** Returns the connection to the first shard. */
   ConnectionSettings connection() {
-    if (!values.get(URL).matches("https?://[^,;@/?]+:\\d+/?")) {
+    if (!Stream.of(values.get(URL).split("[,;]", -1))
+        .allMatch(url -> url.strip().matches("https?://[^@/?]+:\\d+/?"))) {
       throw new ValidationException(
-          "'url' must name one server, such as http://host:8123 or https://host:8443. For several replicas,"
-              + " name a proxy that uses one at a time. The database and the user have options of their own");
+          "'url' must be like http://host:8123 or https://host:8443, with commas between replicas and"
+              + " semicolons between shards. The database and the user have options of their own");
     }
     return new ConnectionSettings(
-        URI.create(values.get(URL)),
+        ConnectionSettings.parseShards(values.get(URL)).get(0),
         values.get(USER),
         new HiddenPassword(values.get(PASSWORD)),
         values.get(REQUEST_TIMEOUT),
@@ -97,7 +115,7 @@ record ConnectorOptions(ReadableConfig values) {
     return new TargetTable(values.get(DATABASE), values.get(TABLE), schema, null, null);
   }
 
-  ClickHouseSink<RowData> sink(RowDataMapper row) {
+  ClickHouseSinkBuilder<RowData> builder() {
     ClickHouseSinkBuilder<RowData> builder =
         ClickHouseSink.<RowData>builder()
             .endpoint(values.get(URL))
@@ -107,6 +125,7 @@ record ConnectorOptions(ReadableConfig values) {
             .requestTimeout(values.get(REQUEST_TIMEOUT))
             .database(values.get(DATABASE))
             .table(values.get(TABLE))
+            .blocksDirectory(values.get(BLOCKS))
             .rejectedBlocksDirectory(values.get(REJECTED_BLOCKS))
             .deliveryMode(deliveryMode());
     values.getOptional(RETRY_BUDGET).ifPresent(builder::retryBudget);
@@ -120,7 +139,11 @@ record ConnectorOptions(ReadableConfig values) {
         .getOptional(MAX_UNCOMMITTED)
         .ifPresent(size -> builder.maxUncommittedBytes(size.getBytes()));
     values.get(SERVER_SETTINGS).forEach(builder::serverSetting);
-    return builder.schema(row.schema()).rowMapper(row).build();
+    values
+        .getOptional(MAX_BLOCK_FILES)
+        .ifPresent(size -> builder.maxBlockFilesBytes(size.getBytes()));
+    values.getOptional(STRICT_VIEWS).map(Set::copyOf).ifPresent(builder::strictViews);
+    return builder;
   }
 
   private DeliveryMode deliveryMode() {

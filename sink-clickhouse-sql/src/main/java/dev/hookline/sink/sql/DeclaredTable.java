@@ -6,7 +6,7 @@ import static org.apache.flink.table.types.logical.utils.LogicalTypeChecks.getSc
 
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
-import dev.hookline.sink.clickhouse.internal.check.SqlText;
+import dev.hookline.sink.clickhouse.internal.client.SqlText;
 import java.util.List;
 import org.apache.flink.table.api.ValidationException;
 import org.apache.flink.table.catalog.ResolvedSchema;

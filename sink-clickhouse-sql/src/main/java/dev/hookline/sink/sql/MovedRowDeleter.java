@@ -20,8 +20,8 @@ import org.apache.flink.util.Collector;
 
 /**
  * Deletes a key's old row if a change gives the key another position. The position consists of the
- * columns outside the primary key that ORDER BY or PARTITION BY uses. ClickHouse replaces a row
- * only at the same position.
+ * columns outside the primary key that ORDER BY, PARTITION BY or the sharding key uses. ClickHouse
+ * replaces a row only at the same position.
  *
  * <p>The state has the position of each key that is not deleted. UPDATE_BEFORE cannot replace that
  * state: Flink sends none for a second INSERT of a key, and a join can send it after the new row.

@@ -6,9 +6,12 @@ import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
 import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.RowData.FieldGetter;
+import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.types.logical.RowType;
 
 /** Writes the fields of a Flink row into the columns of the same names. */
@@ -34,18 +37,41 @@ final class RowDataMapper implements RowMapper<RowData> {
 
   @Override
   public void map(RowData row, RowWriter out) {
-    if (fields == null) {
-      fields = schema.columns().stream().map(this::field).toArray(Field[]::new);
-    }
-    for (Field field : fields) {
+    for (Field field : fields()) {
       Column column = field.column();
       Object value = field.getter().getFieldOrNull(row);
       try {
         out.value(column.name(), value == null ? null : field.converter().apply(value));
       } catch (IllegalArgumentException e) {
-        throw new InvalidRowException(column.name(), column.type(), value, e.getMessage(), row);
+        throw new InvalidRowException(
+            column.name(), column.type(), readable(field, value), e.getMessage(), describe(row));
       }
     }
+  }
+
+  /** Returns the values by column, because Flink's binary rows have no readable text. */
+  @Override
+  public Object describe(RowData row) {
+    Map<String, Object> values = new LinkedHashMap<>();
+    for (Field field : fields()) {
+      values.put(field.column().name(), readable(field, field.getter().getFieldOrNull(row)));
+    }
+    return values;
+  }
+
+  private static Object readable(Field field, Object value) {
+    try {
+      return value == null ? null : field.converter().apply(value);
+    } catch (IllegalArgumentException e) {
+      return value instanceof StringData ? value.toString() : "a value with an invalid element";
+    }
+  }
+
+  private Field[] fields() {
+    if (fields == null) {
+      fields = schema.columns().stream().map(this::field).toArray(Field[]::new);
+    }
+    return fields;
   }
 
   private Field field(Column column) {

@@ -1,6 +1,8 @@
 package dev.hookline.sink.sql;
 
 import com.clickhouse.client.api.query.GenericRecord;
+import dev.hookline.sink.clickhouse.internal.check.DistributedTable;
+import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.row.ParsedType;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
@@ -11,24 +13,28 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table in ClickHouse.
+ * The table in ClickHouse. For a Distributed table, this is its local table on the first shard.
  *
  * @param name quoted for a statement
  * @param engine with its arguments and clauses; empty if the table does not exist
  * @param sortingKey the expressions of ORDER BY, without quotes around a column
+ * @param partitionKey empty if there is none
  * @param types by column
- * @param keyColumns the columns that ORDER BY or PARTITION BY uses
+ * @param keyColumns the columns that ORDER BY, PARTITION BY or the sharding key uses
  */
 record StoredTable(
     String name,
     String engine,
     List<String> sortingKey,
+    String partitionKey,
     Map<String, String> types,
     List<String> keyColumns,
+    boolean hasRandomShards,
     ZoneId serverZone) {
   /** A replicated table has its path and its replica's name before the two columns. */
   private static final Pattern WITH_DELETES =
@@ -37,7 +43,7 @@ record StoredTable(
   private static final String TABLE =
       """
       SELECT any(engine_full) AS definition, any(sorting_key) AS sorting, serverTimezone() AS zone,
-          concat(' ', sorting, ' ', any(partition_key)) AS keys
+          any(partition_key) AS partition, concat(' ', sorting, ' ', partition) AS keys
       FROM system.tables WHERE database = {database:String} AND name = {table:String}""";
 
   private static final String COLUMNS =
@@ -46,29 +52,53 @@ record StoredTable(
       FROM system.columns WHERE database = {database:String} AND table = {table:String}
       ORDER BY name""";
 
+  /** Reads the table from the first replica that responds. */
   static StoredTable read(ConnectionSettings connection, TargetTable target)
       throws IOException, InterruptedException {
     try (ServerConnection server = new ServerConnection(connection, target)) {
-      Map<String, String> name = Map.of("database", target.database(), "table", target.table());
-      GenericRecord table = server.query(TABLE, name).get(0);
-      Map<String, String> types = new HashMap<>();
-      List<String> keyColumns = new ArrayList<>();
-      for (GenericRecord column : server.query(COLUMNS, name)) {
-        types.put(column.getString("name"), column.getString("type"));
-        // The server does not mark a column if a key uses only its subcolumn, such as json.path.
-        String subcolumn = ".*\\W" + Pattern.quote(column.getString("name")) + "`?\\..*";
-        if (column.getLong("in_key") > 0 || table.getString("keys").matches(subcolumn)) {
-          keyColumns.add(column.getString("name"));
+      for (int replica = 1; ; replica++) {
+        try {
+          return read(server, target);
+        } catch (QueryFailedException e) {
+          if (replica == connection.replicas().size()) {
+            throw e;
+          }
+          server.switchReplica();
         }
       }
-      return new StoredTable(
-          target.quoted(),
-          table.getString("definition"),
-          expressions(table.getString("sorting")),
-          types,
-          keyColumns,
-          ZoneId.of(table.getString("zone")));
     }
+  }
+
+  private static StoredTable read(ServerConnection server, TargetTable target)
+      throws QueryFailedException, InterruptedException {
+    Optional<DistributedTable> distributed = DistributedTable.read(server, target);
+    TargetTable local = distributed.map(DistributedTable::local).orElse(target);
+    Optional<DistributedTable> sharded = distributed.filter(found -> found.shards().size() > 1);
+    List<String> shardingColumns = sharded.map(DistributedTable::keyColumns).orElse(List.of());
+    Map<String, String> name = Map.of("database", local.database(), "table", local.table());
+    GenericRecord table = server.query(TABLE, name).get(0);
+    Map<String, String> types = new HashMap<>();
+    List<String> keyColumns = new ArrayList<>();
+    for (GenericRecord row : server.query(COLUMNS, name)) {
+      String column = row.getString("name");
+      types.put(column, row.getString("type"));
+      // The server does not mark a column if a key uses only its subcolumn, such as json.path.
+      String subcolumn = ".*\\W" + Pattern.quote(column) + "`?\\..*";
+      if (row.getLong("in_key") > 0
+          || table.getString("keys").matches(subcolumn)
+          || shardingColumns.contains(column)) {
+        keyColumns.add(column);
+      }
+    }
+    return new StoredTable(
+        local.quoted(),
+        table.getString("definition"),
+        expressions(table.getString("sorting")),
+        table.getString("partition"),
+        types,
+        keyColumns,
+        sharded.filter(DistributedTable::isRandom).isPresent(),
+        ZoneId.of(table.getString("zone")));
   }
 
   /** Returns the engine's version column and its deletion flag; empty unless it has both. */

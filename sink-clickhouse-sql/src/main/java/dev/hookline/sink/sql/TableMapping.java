@@ -1,20 +1,28 @@
 package dev.hookline.sink.sql;
 
+import dev.hookline.sink.clickhouse.ClickHouseSink;
+import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TargetValidationException;
-import dev.hookline.sink.clickhouse.internal.check.SqlText;
+import dev.hookline.sink.clickhouse.internal.client.SqlText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.types.logical.BigIntType;
 import org.apache.flink.table.types.logical.BooleanType;
 import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.RowType.RowField;
 
-/** Matches the columns and keys of Flink's table with those of ClickHouse's table, by name. */
-record TableMapping(DeclaredTable declared, StoredTable stored) {
+/**
+ * Matches the columns and keys of Flink's table with those of ClickHouse's table, by name.
+ *
+ * @param partitionColumn stands for the table's PARTITION BY; written only if the table has it
+ */
+record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String> partitionColumn) {
   /** Validates what the sink cannot: Flink's types and the primary key. */
   void validate() throws TargetValidationException {
     List<String> problems = new ArrayList<>();
@@ -23,7 +31,15 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
           "it does not exist, or the user may not see it. To create it: "
               + declared.createStatement(stored.name()));
     } else {
-      declared.type().getFields().forEach(field -> columnProblem(field).ifPresent(problems::add));
+      declared.type().getFields().stream()
+          .filter(field -> isWritten(field.getName()))
+          .forEach(field -> columnProblem(field).ifPresent(problems::add));
+      partitionColumn.flatMap(this::partitionColumnProblem).ifPresent(problems::add);
+      if (declared.hasPrimaryKey() && stored.hasRandomShards()) {
+        problems.add(
+            "its sharding key is random, so an update would miss the old row: shard by the PRIMARY KEY, as in cityHash64(%s)"
+                .formatted(String.join(", ", declared.primaryKey())));
+      }
       if (declared.hasPrimaryKey()) {
         keyProblem()
             .ifPresent(
@@ -37,6 +53,21 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     if (!problems.isEmpty()) {
       throw new TargetValidationException(stored.name(), problems);
     }
+  }
+
+  private boolean isWritten(String column) {
+    return !partitionColumn.equals(Optional.of(column)) || stored.types().containsKey(column);
+  }
+
+  private Optional<String> partitionColumnProblem(String column) {
+    if (!declared.type().getFieldNames().contains(column)) {
+      return Optional.of(
+          "'sink.partition-column' is '%s', which Flink's table lacks: add that column"
+              .formatted(column));
+    }
+    return stored.partitionKey().isEmpty()
+        ? Optional.of("it has no PARTITION BY: remove 'sink.partition-column'")
+        : Optional.empty();
   }
 
   private Optional<String> columnProblem(RowField field) {
@@ -77,7 +108,7 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     }
     if (!names.containsAll(stored.keyColumns())) {
       return Optional.of(
-          "its ORDER BY and PARTITION BY use %s. Flink's table must have each of them, or an update would miss the old row"
+          "its ORDER BY, PARTITION BY and sharding key use %s. Flink's table must have each of them, or an update would miss the old row"
               .formatted(stored.keyColumns()));
     }
     return Optional.empty();
@@ -96,8 +127,20 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     return new RowType(fields);
   }
 
-  RowDataMapper row() {
-    return mapper(writtenType().getFieldNames());
+  /** Adds the columns and the partition key to a builder, and builds the sink. */
+  ClickHouseSink<RowData> sink(ClickHouseSinkBuilder<RowData> builder) {
+    partitionColumn.ifPresent(
+        column -> {
+          Column key =
+              DeclaredTable.suggestedColumn(
+                  declared.type().getFields().get(declared.type().getFieldIndex(column)));
+          RowDataMapper values =
+              new RowDataMapper(writtenType(), TableSchema.of(key), stored.serverZone());
+          builder.partitionedBy(stored.partitionKey(), new EncodedKeySelector(values)::getKey);
+        });
+    RowDataMapper row =
+        mapper(writtenType().getFieldNames().stream().filter(this::isWritten).toList());
+    return builder.schema(row.schema()).rowMapper(row).build();
   }
 
   /** The columns are sorted by name, so that the state survives another order in Flink's table. */
@@ -105,9 +148,13 @@ record TableMapping(DeclaredTable declared, StoredTable stored) {
     return mapper(declared.primaryKey().stream().sorted().toList());
   }
 
-  /** The indexes of the fields outside the primary key that ORDER BY or PARTITION BY uses. */
+  /**
+   * The indexes of the fields outside the primary key that decide a row's shard, partition or
+   * order.
+   */
   int[] positionFields() {
-    return stored.keyColumns().stream()
+    return Stream.concat(stored.keyColumns().stream(), partitionColumn.stream())
+        .distinct()
         .filter(column -> !declared.primaryKey().contains(column))
         .mapToInt(declared.type()::getFieldIndex)
         .toArray();

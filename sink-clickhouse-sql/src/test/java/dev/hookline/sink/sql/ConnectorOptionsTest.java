@@ -21,6 +21,8 @@ class ConnectorOptionsTest {
     "sink.buffer-flush.max-size, 1mb, maxBytes=1048576",
     "sink.buffer-flush.interval, 7 s, flushInterval=PT7S",
     "sink.max-uncommitted-size, 64mb, maxUncommittedBytes=67108864",
+    "sink.blocks-directory, /pending, blocksDirectory=/pending",
+    "sink.max-block-files-size, 1gb, maxBlockFilesBytes=1073741824",
     "sink.rejected-blocks-directory, /blocks, rejectedBlocksDirectory=/blocks",
     "properties.insert_quorum, 2, serverSettings={insert_quorum=2}"
   })
@@ -31,7 +33,9 @@ class ConnectorOptionsTest {
             TableSchema.of(Column.of("f0", "Int64")),
             ZoneId.of("Europe/Berlin"));
 
-    assertThat(options(option, value).sink(row).toString()).contains(setting);
+    assertThat(
+            options(option, value).builder().schema(row.schema()).rowMapper(row).build().toString())
+        .contains(setting);
   }
 
   /** Savepoints have these uids. */

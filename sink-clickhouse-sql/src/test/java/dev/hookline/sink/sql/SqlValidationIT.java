@@ -80,7 +80,7 @@ class SqlValidationIT {
           INSERT INTO t SELECT id, SUM(id) FROM endless GROUP BY id | add PRIMARY KEY
           INSERT INTO t SELECT id, id FROM endless | set execution.checkpointing.interval
           SELECT * FROM t | this connector only writes
-          INSERT INTO t /*+ OPTIONS('url' = 'http://a:8123,b:8123') */ VALUES (1, 2) | must name one server
+          INSERT INTO t /*+ OPTIONS('url' = 'http://a:8123,b:8123') */ VALUES (1, 2) | with commas between replicas
           INSERT INTO t /*+ OPTIONS('password' = 'wrong') */ VALUES (1, 2) | Check 'url', 'username'
           INSERT INTO t /*+ OPTIONS('sink.delivery-guarantee' = 'none') */ VALUES (1, 2) | or 'at-least-once'
           INSERT INTO t /*+ OPTIONS('properties.async_insert' = '1') */ VALUES (1, 2) | IllegalArgumentException

@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse;
 
-import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
+import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.io.IOException;
 import java.util.List;
@@ -28,12 +28,12 @@ record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T>
 
   @Override
   public void validateTarget() throws IOException, InterruptedException {
-    CheckedConnection.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
+    ShardConnections.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
   }
 
   @Override
   public List<String> inexactViews() throws IOException, InterruptedException {
-    return CheckedConnection.inexactViews(writers.settings());
+    return ShardConnections.inexactViews(writers.settings());
   }
 
   @Override

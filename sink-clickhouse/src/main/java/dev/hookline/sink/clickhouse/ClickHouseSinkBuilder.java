@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse;
 
+import dev.hookline.sink.clickhouse.internal.commit.JobCheckpoints;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
@@ -10,11 +11,12 @@ import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.flink.util.OutputTag;
 
 /**
@@ -24,7 +26,7 @@ import org.apache.flink.util.OutputTag;
  * @param <T> the stream's type
  */
 public final class ClickHouseSinkBuilder<T> {
-  private URI endpoint;
+  private String endpoint;
   private String user = "default";
   private HiddenPassword password = new HiddenPassword("");
   private String caCertificate = "";
@@ -42,6 +44,8 @@ public final class ClickHouseSinkBuilder<T> {
   private int maxBlockBytes = BlockLimits.DEFAULT.maxBytes();
   private Duration flushInterval = Duration.ofSeconds(1);
   private long maxUncommittedBytes = 24_000_000;
+  private String blocksDirectory = "";
+  private long maxBlockFilesBytes = 10_000_000_000L;
   private int parallelInserts = 1;
   private Duration retryBudget = RetryPolicy.DEFAULT.budget();
   private Duration requestTimeout = Duration.ofSeconds(20);
@@ -52,9 +56,13 @@ public final class ClickHouseSinkBuilder<T> {
   /**
    * Sets the URL of the server's HTTP interface, such as {@code http://127.0.0.1:8123} or {@code
    * https://clickhouse.example.com:8443}.
+   *
+   * <p>Separate the replicas of a replicated table with commas. The sink uses one of them until it
+   * fails. For a Distributed table, list all shards in the cluster's order, separated by
+   * semicolons: {@code http://a1:8123,http://a2:8123;http://b1:8123,http://b2:8123}.
    */
   public ClickHouseSinkBuilder<T> endpoint(String endpoint) {
-    this.endpoint = URI.create(endpoint);
+    this.endpoint = endpoint;
     return this;
   }
 
@@ -198,13 +206,35 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets a soft limit on a subtask's uncommitted compressed bytes; default 24,000,000. Applies to
-   * {@link DeliveryMode#EXACTLY_ONCE}. The sink throttles the stream to stay near the limit. During
-   * a checkpoint these bytes need about four times their size in TaskManager heap. A job without
-   * checkpoints, such as a batch job, fails above the limit.
+   * Sets how many uncommitted compressed bytes a subtask keeps in memory and in its checkpoints;
+   * default 24,000,000. Applies to {@link DeliveryMode#EXACTLY_ONCE}. Further blocks go to files in
+   * {@link #blocksDirectory}. During a checkpoint these bytes need about four times their size in
+   * TaskManager heap.
    */
   public ClickHouseSinkBuilder<T> maxUncommittedBytes(long maxUncommittedBytes) {
     this.maxUncommittedBytes = maxUncommittedBytes;
+    return this;
+  }
+
+  /**
+   * Sets the directory for uncommitted blocks beyond {@link #maxUncommittedBytes}; by default
+   * {@code clickhouse-blocks} in {@code execution.checkpointing.dir}. A checkpoint or savepoint has
+   * only the paths of these files, so the directory must be as durable as the checkpoints.
+   *
+   * @param directory path or URI of a file system that Flink supports, the same on all TaskManagers
+   */
+  public ClickHouseSinkBuilder<T> blocksDirectory(String directory) {
+    this.blocksDirectory = directory;
+    return this;
+  }
+
+  /**
+   * Sets how many bytes a subtask may keep in {@link #blocksDirectory}; default 10,000,000,000. The
+   * job fails if it needs more. It needs the compressed rows of about three checkpoint intervals,
+   * or all rows if it takes no checkpoints.
+   */
+  public ClickHouseSinkBuilder<T> maxBlockFilesBytes(long maxBlockFilesBytes) {
+    this.maxBlockFilesBytes = maxBlockFilesBytes;
     return this;
   }
 
@@ -255,21 +285,28 @@ public final class ClickHouseSinkBuilder<T> {
         rowMapper, "rowMapper is missing: the function that maps a value to a row");
     SinkSettings settings =
         new SinkSettings(
-            new ConnectionSettings(
-                endpoint, user, password, requestTimeout, serverSettings, caCertificate),
+            ConnectionSettings.parseShards(endpoint).stream().map(this::connection).toList(),
             new TargetTable(database, table, schema, partitionExpression, strictViews),
             deliveryMode,
             BlockLimits.of(maxBlockRows, maxBlockBytes),
             RetryPolicy.withBudget(retryBudget),
             flushInterval,
             maxUncommittedBytes,
+            blocksDirectory,
+            maxBlockFilesBytes,
             parallelInserts,
             rejectedBlocksDirectory);
     WriterFactory<T> writers = new WriterFactory<>(settings, rowMapper, partitionKey, invalidRows);
     return switch (deliveryMode) {
       case AT_LEAST_ONCE -> new AtLeastOnceSink<>(writers);
       case EXACTLY_ONCE ->
-          new ExactlyOnceSink<>(writers, UUID.randomUUID(), new AtomicBoolean(true));
+          new ExactlyOnceSink<>(
+              writers, UUID.randomUUID(), new AtomicReference<>(JobCheckpoints.UNKNOWN));
     };
+  }
+
+  private ConnectionSettings connection(List<URI> replicas) {
+    return new ConnectionSettings(
+        replicas, user, password, requestTimeout, serverSettings, caCertificate);
   }
 }

@@ -1,65 +1,81 @@
 package dev.hookline.sink.clickhouse;
 
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.block.SealedBlockSerializer;
-import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlockSerializer;
+import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.commit.BlockCommitter;
+import dev.hookline.sink.clickhouse.internal.commit.JobCheckpoints;
 import dev.hookline.sink.clickhouse.internal.commit.JobValidator;
 import dev.hookline.sink.clickhouse.internal.commit.PreCommitTopology;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.flink.api.connector.sink2.Committer;
 import org.apache.flink.api.connector.sink2.CommitterInitContext;
-import org.apache.flink.api.connector.sink2.SinkWriter;
+import org.apache.flink.api.connector.sink2.StatefulSinkWriter;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
+import org.apache.flink.api.connector.sink2.SupportsWriterState;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
 import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
 import org.apache.flink.streaming.api.connector.sink2.SupportsPreCommitTopology;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
+import org.apache.flink.streaming.api.functions.sink.filesystem.bucketassigners.SimpleVersionedStringSerializer;
 
 /**
  * {@link DeliveryMode#EXACTLY_ONCE}: the writer seals blocks, which are the committables. Once
  * their checkpoint has completed, the committer inserts them.
  *
  * @param id connects writer and committer; not part of any state
- * @param hasCheckpoints set while Flink builds the job graph, before it serializes the sink. A
- *     writer's context does not have this information.
+ * @param checkpoints set while Flink builds the job graph, before it serializes the sink
  */
-record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id, AtomicBoolean hasCheckpoints)
+record ExactlyOnceSink<T>(
+    WriterFactory<T> writers, UUID id, AtomicReference<JobCheckpoints> checkpoints)
     implements ClickHouseSink<T>,
-        SupportsCommitter<SealedBlock>,
-        SupportsPreCommitTopology<SealedBlock, SealedBlock> {
+        SupportsWriterState<T, String>,
+        SupportsCommitter<PendingBlock>,
+        SupportsPreCommitTopology<PendingBlock, PendingBlock> {
 
   @Override
-  public SinkWriter<T> createWriter(WriterInitContext context) throws IOException {
-    return writers.createSealingWriter(id, hasCheckpoints.get(), context);
+  public StatefulSinkWriter<T, String> createWriter(WriterInitContext context) throws IOException {
+    return restoreWriter(context, List.of());
   }
 
   @Override
-  public Committer<SealedBlock> createCommitter(CommitterInitContext context) {
-    return BlockCommitter.create(writers.settings(), id, context);
+  public StatefulSinkWriter<T, String> restoreWriter(
+      WriterInitContext context, Collection<String> fileOwners) throws IOException {
+    return writers.createSealingWriter(id, checkpoints.get(), List.copyOf(fileOwners), context);
   }
 
   @Override
-  public SimpleVersionedSerializer<SealedBlock> getCommittableSerializer() {
-    return new SealedBlockSerializer();
+  public SimpleVersionedSerializer<String> getWriterStateSerializer() {
+    return SimpleVersionedStringSerializer.INSTANCE;
   }
 
   @Override
-  public SimpleVersionedSerializer<SealedBlock> getWriteResultSerializer() {
-    return new SealedBlockSerializer();
+  public Committer<PendingBlock> createCommitter(CommitterInitContext context) {
+    return BlockCommitter.create(writers.settings(), id, checkpoints.get(), context);
   }
 
   @Override
-  public DataStream<CommittableMessage<SealedBlock>> addPreCommitTopology(
-      DataStream<CommittableMessage<SealedBlock>> blocks) {
+  public SimpleVersionedSerializer<PendingBlock> getCommittableSerializer() {
+    return new PendingBlockSerializer();
+  }
+
+  @Override
+  public SimpleVersionedSerializer<PendingBlock> getWriteResultSerializer() {
+    return new PendingBlockSerializer();
+  }
+
+  @Override
+  public DataStream<CommittableMessage<PendingBlock>> addPreCommitTopology(
+      DataStream<CommittableMessage<PendingBlock>> blocks) {
     JobValidator.validate(blocks);
-    hasCheckpoints.set(JobValidator.hasCheckpoints(blocks.getExecutionEnvironment()));
+    checkpoints.set(JobCheckpoints.of(blocks.getExecutionEnvironment()));
     return PreCommitTopology.separateTasks(blocks);
   }
 
@@ -75,12 +91,12 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id, AtomicBoolean hasCh
 
   @Override
   public void validateTarget() throws IOException, InterruptedException {
-    CheckedConnection.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
+    ShardConnections.open(writers.settings(), /* unverifiedBeforeMillis= */ 0).close();
   }
 
   @Override
   public List<String> inexactViews() throws IOException, InterruptedException {
-    return CheckedConnection.inexactViews(writers.settings());
+    return ShardConnections.inexactViews(writers.settings());
   }
 
   @Override

@@ -1,5 +1,10 @@
 package dev.hookline.sink.clickhouse;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.stream.Collectors;
+
 /** Thrown for a row that cannot be stored in the table. The row is not added to any block. */
 public final class InvalidRowException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -59,9 +64,24 @@ public final class InvalidRowException extends RuntimeException {
     if (value == null) {
       return "null";
     }
-    String text = value.toString();
+    String text = readable(value).toString();
     String head = text.length() <= limit ? text : text.substring(0, limit) + "…";
-    String shown = value instanceof CharSequence ? "'" + head + "'" : head;
+    String shown =
+        value instanceof CharSequence || value instanceof byte[] ? "'" + head + "'" : head;
     return text.length() <= limit ? shown : shown + " (" + text.length() + " characters)";
+  }
+
+  /** Replaces bytes with their text, also in lists and maps. */
+  private static Object readable(Object value) {
+    if (value instanceof byte[] bytes) {
+      return new String(bytes, StandardCharsets.UTF_8);
+    } else if (value instanceof Collection<?> elements) {
+      return elements.stream().map(InvalidRowException::readable).toList();
+    } else if (value instanceof Map<?, ?> map) {
+      return map.entrySet().stream()
+          .map(entry -> readable(entry.getKey()) + "=" + readable(entry.getValue()))
+          .collect(Collectors.joining(", ", "{", "}"));
+    }
+    return value;
   }
 }

@@ -15,4 +15,9 @@ public interface RowMapper<T> extends Serializable {
    * value alone, because it is mapped again after a restart.
    */
   void map(T value, RowWriter row);
+
+  /** Returns what an {@link InvalidRowException} shows for a value; by default the value itself. */
+  default Object describe(T value) {
+    return value;
+  }
 }

@@ -60,7 +60,7 @@ public final class RowValidator<T> implements Serializable {
     }
     RowBuffer row = encoder.encode(value);
     if (row.size() > maxRowBytes) {
-      throw new InvalidRowException(row.size(), maxRowBytes, value);
+      throw new InvalidRowException(row.size(), maxRowBytes, mapper.describe(value));
     }
     return row;
   }

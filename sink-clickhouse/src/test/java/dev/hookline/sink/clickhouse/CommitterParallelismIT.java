@@ -1,10 +1,10 @@
 package dev.hookline.sink.clickhouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +17,7 @@ import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.connector.source.util.ratelimit.RateLimiterStrategy;
 import org.apache.flink.configuration.BatchExecutionOptions;
+import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.configuration.MemorySize;
 import org.apache.flink.configuration.RestartStrategyOptions;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -130,23 +132,26 @@ class CommitterParallelismIT {
 
   @ParameterizedTest
   @CsvSource({"BATCH, true", "AUTOMATIC, true", "STREAMING, false"})
-  void aJobWithoutCheckpointsFailsAboveMaxUncommittedBytes(
-      RuntimeExecutionMode mode, boolean hasInterval) {
-    ExactTable table = ExactTable.create(server, "too_large_" + mode);
+  void aJobWithoutCheckpointsKeepsItsBlocksInFiles(
+      RuntimeExecutionMode mode, boolean hasInterval, @TempDir Path checkpoints) throws Exception {
+    ExactTable table = ExactTable.create(server, "large_" + mode);
     StreamExecutionEnvironment env =
         StreamExecutionEnvironment.getExecutionEnvironment(
-            new Configuration().set(RestartStrategyOptions.RESTART_STRATEGY, "none"));
+            new Configuration()
+                .set(RestartStrategyOptions.RESTART_STRATEGY, "none")
+                .set(CheckpointingOptions.CHECKPOINTS_DIRECTORY, checkpoints.toUri().toString()));
     env.setRuntimeMode(mode).setParallelism(1);
     if (hasInterval) {
       env.enableCheckpointing(300);
     }
     ClickHouseSinkBuilder<Long> sink = table.sink(STACK.clickHouse().httpUrl());
-    env.fromSequence(1, 600).sinkTo(sink.maxBlockBytes(90_000).maxUncommittedBytes(90_000).build());
+    env.fromSequence(0, 599).sinkTo(sink.maxUncommittedBytes(40_000).build());
 
-    assertThatThrownBy(env::execute)
-        .rootCause()
-        .hasMessageContainingAll("maxUncommittedBytes is 90000", "use streaming mode");
-    assertThat(table.rows()).isZero();
+    env.execute();
+
+    table.assertExact(600);
+    assertThat(BlockFilesIT.names(checkpoints.resolve("clickhouse-blocks")))
+        .containsExactly("4.committed");
   }
 
   private static void run(MiniCluster flink, JobGraph graph) throws Exception {

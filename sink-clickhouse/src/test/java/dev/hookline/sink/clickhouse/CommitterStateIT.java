@@ -6,6 +6,7 @@ import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Path;
+import java.util.Map;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.streaming.util.OperatorSnapshotUtil;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,8 @@ class CommitterStateIT {
     OperatorSubtaskState state = OperatorSnapshotUtil.readStateHandle(file.toString());
     try (TestServer server = new TestServer(STACK.clickHouse())) {
       ExactTable table = ExactTable.create(server, "restored_from_v1");
-      Checkpoint checkpoint = new Checkpoint(1, OperatorSubtaskState.builder().build(), state);
+      Checkpoint checkpoint =
+          new Checkpoint(1, OperatorSubtaskState.builder().build(), state, Map.of());
 
       for (int again = 0; again < 2; again++) {
         SinkHarness.restore(table.sink(STACK.clickHouse().httpUrl()), checkpoint).close();

@@ -3,9 +3,11 @@ package dev.hookline.sink.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.TwoShards;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
@@ -34,29 +36,38 @@ final class ExactTable {
       " SETTINGS short_circuit_function_evaluation = 'force_enable',"
           + " function_sleep_max_microseconds_per_block = 600000000";
 
+  /** The first month goes to the first shard, so the blocks are the same as without shards. */
+  private static final String SHARDING_KEY = "cityHash64(at)";
+
+  /** The first shard. */
   private final TestServer server;
+
+  private final List<TestServer> shards;
+  private Optional<Path> blocksDirectory = Optional.empty();
   private final String name;
   private final boolean plain;
 
-  private ExactTable(TestServer server, String name, boolean plain) {
+  private ExactTable(List<TestServer> shards, String name, boolean plain) {
     this.plain = plain;
-    this.server = server;
+    this.server = shards.get(0);
+    this.shards = shards;
     this.name = name;
   }
 
   static ExactTable create(TestServer server, String name) {
-    return create(server, name, 10_000, /* plain= */ false);
+    return create(List.of(server), name, 10_000, /* plain= */ false);
   }
 
   /**
    * Creates the table, the views and their targets.
    *
+   * @param shards if there are several, the sink writes to a Distributed table of {@link TwoShards}
    * @param window the deduplication window of the table and of the view that counts
    * @param plain whether it is a plain MergeTree, with the {@code ingest_block} that the check
    *     suggests
    */
-  static ExactTable create(TestServer server, String name, int window, boolean plain) {
-    ExactTable table = new ExactTable(server, name, plain);
+  static ExactTable create(List<TestServer> shards, String name, int window, boolean plain) {
+    ExactTable table = new ExactTable(shards, name, plain);
     String settings = " SETTINGS non_replicated_deduplication_window = " + window + NO_MERGES;
     table.run(
         "CREATE TABLE $t (n UInt64, at DateTime64(3, 'UTC'), v Int64, p String, next UInt64 MATERIALIZED n + 1, ingest_block UUID"
@@ -80,7 +91,27 @@ final class ExactTable {
             + " SETTINGS non_replicated_deduplication_window = 0"
             + NO_MERGES);
     table.run("CREATE MATERIALIZED VIEW $t_to_objects TO $t_objects AS SELECT n, v FROM $t");
+    if (table.isSharded()) {
+      table.run(
+          "CREATE TABLE $t_all AS $t ENGINE = Distributed(two, $db, %s, %s)"
+              .formatted(name, SHARDING_KEY));
+    }
     return table;
+  }
+
+  /** From now on its sinks keep every block in a file. */
+  ExactTable withBlockFiles(Path directory) {
+    blocksDirectory = Optional.of(directory);
+    return this;
+  }
+
+  boolean isSharded() {
+    return shards.size() > 1;
+  }
+
+  /** The table that the sink names. */
+  String target() {
+    return isSharded() ? name + "_all" : name;
   }
 
   String name() {
@@ -147,7 +178,11 @@ final class ExactTable {
 
   /** Returns a sink with blocks of 100 rows. Its timeouts tolerate a slow machine. */
   ClickHouseSinkBuilder<Long> sink(String endpoint) {
-    return sink(endpoint, server.clickHouse().password(), server.database(), name);
+    String otherShard = isSharded() ? ";" + shards.get(1).clickHouse().httpUrl() : "";
+    ClickHouseSinkBuilder<Long> sink =
+        sink(endpoint + otherShard, server.clickHouse().password(), server.database(), target());
+    blocksDirectory.ifPresent(path -> sink.blocksDirectory(path.toString()).maxUncommittedBytes(0));
+    return sink;
   }
 
   static ClickHouseSinkBuilder<Long> sink(
@@ -233,9 +268,21 @@ final class ExactTable {
     return number("SELECT count() FROM $t");
   }
 
+  long rowsOnFirstShard() {
+    return server.number(sql("SELECT count() FROM $t"));
+  }
+
   /** The tokens of the blocks in the order of their inserts. */
   List<String> tokensInOrder() {
-    return server
+    return tokensByShard().stream().flatMap(List::stream).toList();
+  }
+
+  List<List<String>> tokensByShard() {
+    return shards.stream().map(this::tokensInOrder).toList();
+  }
+
+  private List<String> tokensInOrder(TestServer shard) {
+    return shard
         .rows(
             sql(
                 "SELECT toString(any(ingest_block)) AS b FROM $t GROUP BY _part ORDER BY"
@@ -252,12 +299,18 @@ final class ExactTable {
         .toList();
   }
 
+  /** Returns the sum of a SELECT's number on all shards. */
   long number(String select) {
-    return server.number(sql(select));
+    return shards.stream().mapToLong(shard -> shard.number(sql(select))).sum();
   }
 
-  void run(String statement) {
+  void runOnFirstShard(String statement) {
     server.run(sql(statement));
+  }
+
+  /** Runs a statement on all shards. */
+  void run(String statement) {
+    shards.forEach(shard -> shard.run(sql(statement)));
   }
 
   private String sql(String statement) {

@@ -84,7 +84,7 @@ class ExactlyOnceIT {
       // As the README says, the search for each missing block reads all recent parts without it.
       table.run("ALTER TABLE $t ADD INDEX by_block ingest_block TYPE bloom_filter(0.001)");
     }
-    table.run(
+    table.runOnFirstShard(
         "INSERT INTO $t (n, ingest_block) SETTINGS insert_allow_materialized_columns = 1 SELECT 1000000000 + number, toUUID('00000000-0000-7000-8000-000000000000') FROM numbers("
             + oldRows
             + ")");
@@ -183,7 +183,10 @@ class ExactlyOnceIT {
       sink.complete(3);
 
       table.assertExact(900);
-      assertThat(table.tokensInOrder()).isEqualTo(sink.tokens());
+      assertThat(table.tokensInOrder()).containsExactlyInAnyOrderElementsOf(sink.tokens());
+      table
+          .tokensByShard()
+          .forEach(tokens -> assertThat(sink.tokens()).containsSubsequence(tokens));
     }
   }
 

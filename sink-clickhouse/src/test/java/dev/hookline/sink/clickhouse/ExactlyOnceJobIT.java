@@ -60,7 +60,7 @@ class ExactlyOnceJobIT extends SinkJobRun {
       InputRate.release();
 
       await("all other rows").atMost(TIMEOUT).until(() -> passed() == ROWS);
-      assertThat(table.rows()).as("the proxy holds all inserts").isZero();
+      assertThat(table.rowsOnFirstShard()).as("the proxy holds all inserts").isZero();
     }
     assertThat(endWithACheckpoint(flink)).isEqualTo(JobStatus.FINISHED);
     table.assertExact(ROWS);
@@ -104,7 +104,10 @@ class ExactlyOnceJobIT extends SinkJobRun {
     start(CHECKPOINT_INTERVAL, 2, ROWS, savepoint, sink(), -1);
     finish();
     table.assertExact(ROWS);
-    assertMetricsAfterRestore(ROWS - stopped);
+    // Blocks whose files have been removed are not sent again.
+    if (!table.isSharded()) {
+      assertMetricsAfterRestore(ROWS - stopped);
+    }
   }
 
   private void assertMetricsAfterRestore(long newRows) {

@@ -3,7 +3,10 @@ package dev.hookline.sink.clickhouse;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.TwoShards;
 import dev.hookline.testsupport.proxy.FaultyProxy;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -24,34 +27,53 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class ServerAndProxy implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
   private final ServersExtension stack = ServersExtension.with(ServerType.CLICKHOUSE);
   private final AtomicInteger tables = new AtomicInteger();
-  private TestServer server;
+  private List<TestServer> servers;
   private FaultyProxy proxy;
-  private boolean plain;
+  private TwoShards shards;
 
   @Override
-  public void beforeAll(ExtensionContext context) {
-    stack.beforeAll(context);
-    plain = context.getRequiredTestClass().getEnclosingClass() == PlainMergeTreeIT.class;
-    server = new TestServer(engine());
+  public void beforeAll(ExtensionContext context) throws IOException {
+    Class<?> variant = context.getRequiredTestClass().getEnclosingClass();
+    shards = variant == ShardsWithFilesIT.class ? new TwoShards() : null;
+    if (shards == null) {
+      stack.beforeAll(context);
+    } else {
+      shards.beforeAll(context);
+    }
+    createDatabase();
     proxy = FaultyProxy.to(engine().port());
+  }
+
+  private void createDatabase() {
+    TestServer first = new TestServer(engine());
+    servers =
+        shards == null
+            ? List.of(first)
+            : List.of(first, new TestServer(shards.engine(1), first.database()));
   }
 
   @Override
   public void afterEach(ExtensionContext context) {
     proxy.pass();
-    server.close();
-    server = new TestServer(engine());
+    servers.forEach(TestServer::close);
+    createDatabase();
   }
 
   @Override
-  public void afterAll(ExtensionContext context) {
+  public void afterAll(ExtensionContext context) throws IOException {
     proxy.close();
-    server.close();
+    servers.forEach(TestServer::close);
+    if (shards != null) {
+      shards.afterAll(context);
+    }
   }
 
-  /** Returns the server. A test that kills or pauses it must restart or resume it. */
+  /**
+   * Returns the server, or the first shard. A test that kills or pauses it must restart or resume
+   * it.
+   */
   EmbeddedClickHouse engine() {
-    return stack.clickHouse();
+    return shards == null ? stack.clickHouse() : shards.engine(0);
   }
 
   FaultyProxy proxy() {
@@ -68,7 +90,8 @@ final class ServerAndProxy implements BeforeAllCallback, AfterEachCallback, Afte
    * @param window its deduplication window
    */
   ExactTable newTable(int window) {
-    return ExactTable.create(server, newName(), window, plain);
+    ExactTable table = ExactTable.create(servers, newName(), window, /* plain= */ shards != null);
+    return shards == null ? table : table.withBlockFiles(shards.directory().resolve("blocks"));
   }
 
   private String newName() {

@@ -175,7 +175,8 @@ class ServerFaultsIT {
   void theSearchAfterAPowerCutReadsNoOldParts() throws Exception {
     int oldRows = 1_000_000;
     String selectedRows = "SELECT sum(value) FROM system.events WHERE event = 'SelectedRows'";
-    table.run("INSERT INTO $t (n) SELECT 1000000000 + number FROM numbers(" + oldRows + ")");
+    table.runOnFirstShard(
+        "INSERT INTO $t (n) SELECT 1000000000 + number FROM numbers(" + oldRows + ")");
     PowerCut cut = new PowerCut().withOldParts(table).losingTokens(table);
     Checkpoint checkpoint;
     try (SinkHarness sink = SinkHarness.start(sink())) {
@@ -242,6 +243,7 @@ class ServerFaultsIT {
       sink.complete(1);
       sink.write(400, 800);
       sink.barrier(2);
+      long committed = table.rowsOnFirstShard();
       proxy.cut();
       long before = proxy.connectionsMade();
       CompletableFuture<Void> commit = completing(sink, 2);
@@ -249,7 +251,7 @@ class ServerFaultsIT {
           .atMost(TIMEOUT)
           .until(() -> proxy.connectionsMade() >= before + 7);
       assertThat(commit).isNotDone();
-      assertThat(table.rows()).isEqualTo(400);
+      assertThat(table.rowsOnFirstShard()).isEqualTo(committed);
 
       proxy.pass();
 

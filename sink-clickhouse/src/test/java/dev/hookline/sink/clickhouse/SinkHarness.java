@@ -1,8 +1,14 @@
 package dev.hookline.sink.clickhouse;
 
+import dev.hookline.sink.clickhouse.internal.block.BlockFile;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
@@ -18,19 +24,29 @@ import org.apache.flink.streaming.util.OneInputStreamOperatorTestHarness;
  */
 final class SinkHarness implements AutoCloseable {
 
-  /** A checkpoint's state. */
-  record Checkpoint(long id, OperatorSubtaskState writer, OperatorSubtaskState committer) {}
+  /**
+   * A checkpoint's state.
+   *
+   * @param files the content of the block files that it names
+   */
+  record Checkpoint(
+      long id,
+      OperatorSubtaskState writer,
+      OperatorSubtaskState committer,
+      Map<Path, byte[]> files) {}
 
-  private final OneInputStreamOperatorTestHarness<Long, CommittableMessage<SealedBlock>> writer;
+  private final OneInputStreamOperatorTestHarness<Long, CommittableMessage<PendingBlock>> writer;
   private final OneInputStreamOperatorTestHarness<
-          CommittableMessage<SealedBlock>, CommittableMessage<SealedBlock>>
+          CommittableMessage<PendingBlock>, CommittableMessage<PendingBlock>>
       committer;
-  private final List<SealedBlock> emitted = new ArrayList<>();
+  private final List<PendingBlock> emitted = new ArrayList<>();
+
+  private final Map<Path, byte[]> files = new HashMap<>();
 
   private SinkHarness(ClickHouseSink<Long> sink) throws Exception {
     writer = new OneInputStreamOperatorTestHarness<>(new SinkWriterOperatorFactory<>(sink));
     @SuppressWarnings("unchecked") // only for EXACTLY_ONCE
-    SupportsCommitter<SealedBlock> commits = (SupportsCommitter<SealedBlock>) sink;
+    SupportsCommitter<PendingBlock> commits = (SupportsCommitter<PendingBlock>) sink;
     committer =
         new OneInputStreamOperatorTestHarness<>(
             new CommitterOperatorFactory<>(commits, false, true));
@@ -44,8 +60,22 @@ final class SinkHarness implements AutoCloseable {
     return harness;
   }
 
-  /** Starts from a checkpoint, and commits its blocks. */
+  /**
+   * Starts from a checkpoint, and commits its blocks. Its files are put back, as if the task had
+   * died before it removed them. Otherwise the sink would not send a committed block again.
+   */
   static SinkHarness restore(ClickHouseSinkBuilder<Long> sink, Checkpoint from) throws Exception {
+    for (Map.Entry<Path, byte[]> file : from.files().entrySet()) {
+      if (!Files.exists(file.getKey())) {
+        Files.write(file.getKey(), file.getValue());
+      }
+    }
+    return restoreWithoutFiles(sink, from);
+  }
+
+  /** Like {@link #restore}, but leaves the block files as they are. */
+  static SinkHarness restoreWithoutFiles(ClickHouseSinkBuilder<Long> sink, Checkpoint from)
+      throws Exception {
     SinkHarness harness = new SinkHarness(sink.build());
     harness.committer.setRestoredCheckpointId(from.id());
     harness.committer.setup();
@@ -67,25 +97,36 @@ final class SinkHarness implements AutoCloseable {
   /** Passes the barrier and writes the state. The checkpoint is not complete yet. */
   Checkpoint barrier(long id) throws Exception {
     writer.prepareSnapshotPreBarrier(id);
-    for (CommittableMessage<SealedBlock> message : writer.extractOutputValues()) {
-      if (message instanceof CommittableWithLineage<SealedBlock> block) {
+    for (CommittableMessage<PendingBlock> message : writer.extractOutputValues()) {
+      if (message instanceof CommittableWithLineage<PendingBlock> block) {
         emitted.add(block.getCommittable());
+        if (block.getCommittable() instanceof BlockFile file && file.path().startsWith("/")) {
+          files.put(Path.of(file.path()), Files.readAllBytes(Path.of(file.path())));
+        }
       }
       committer.processElement(message, 0);
     }
     writer.getOutput().clear();
-    return new Checkpoint(id, writer.snapshot(id, id), committer.snapshot(id, id));
+    return new Checkpoint(
+        id, writer.snapshot(id, id), committer.snapshot(id, id), Map.copyOf(files));
   }
 
   /** Completes the checkpoint, which commits its blocks. */
   void complete(long id) throws Exception {
     writer.notifyOfCompletedCheckpoint(id);
     committer.notifyOfCompletedCheckpoint(id);
+    files.keySet().removeIf(Files::notExists);
   }
 
   /** The blocks of all barriers, in order. */
-  List<SealedBlock> emitted() {
+  List<PendingBlock> emitted() {
     return emitted;
+  }
+
+  byte[] firstFrame() {
+    return emitted.get(0) instanceof BlockFile file
+        ? files.get(Path.of(file.path()))
+        : ((SealedBlock) emitted.get(0)).frame();
   }
 
   List<String> tokens() {

@@ -20,11 +20,17 @@ public final class TestServer implements AutoCloseable {
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
   private final ClickHouseServer clickHouse;
-  private final String database = "sink_test_" + DATABASES.incrementAndGet();
+  private final String database;
   private final Client client;
 
   /** Creates the database. */
   public TestServer(ClickHouseServer clickHouse) {
+    this(clickHouse, "sink_test_" + DATABASES.incrementAndGet());
+  }
+
+  /** Creates a database with a given name, as on another shard. */
+  public TestServer(ClickHouseServer clickHouse, String database) {
+    this.database = database;
     this.clickHouse = clickHouse;
     this.client =
         new Client.Builder()
@@ -80,9 +86,14 @@ public final class TestServer implements AutoCloseable {
 
   /** Creates a connection for inserts into {@code target}. */
   public ServerConnection connection(TargetTable target) {
+    return connection(target, clickHouse.httpUrl());
+  }
+
+  /** Creates a connection through a proxy. */
+  public ServerConnection connection(TargetTable target, String url) {
     return new ServerConnection(
         new ConnectionSettings(
-            URI.create(clickHouse.httpUrl()),
+            List.of(URI.create(url)),
             clickHouse.user(),
             new HiddenPassword(clickHouse.password()),
             Duration.ofMinutes(2),

@@ -3,6 +3,7 @@ package dev.hookline.sink.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
 import dev.hookline.standalone.servers.Password;
@@ -39,7 +40,7 @@ class ViewFaultsIT {
       sink.write(0, 400);
       completed = sink.barrier(1);
       token = sink.tokens().get(0);
-      byte[] sealed = sink.emitted().get(0).frame();
+      byte[] sealed = sink.firstFrame();
 
       assertThatThrownBy(() -> sink.complete(1))
           .isInstanceOf(BlockNotWrittenException.class)
@@ -47,7 +48,7 @@ class ViewFaultsIT {
           .hasMessageContaining("the view is broken")
           .hasMessageContaining(table.name() + "_mv")
           .hasMessageContaining("the block was saved as");
-      Path kept = rejected.resolve(table.database() + "." + table.name());
+      Path kept = rejected.resolve(table.database() + "." + table.target());
       assertThat(kept.resolve(token + ".rowbinary.lz4")).hasBinaryContent(sealed);
       assertThat(kept.resolve(token + ".txt")).content().contains("lz4 -dc", "rows: 100");
       try (Stream<Path> files = Files.list(kept)) {
@@ -180,6 +181,7 @@ class ViewFaultsIT {
    */
   @Test
   void atLeastOnceWritesDespiteASumAndAViewThatTheUserMayNotRun() throws Exception {
+    assumeFalse(table.isSharded(), "the test has a table of its own");
     table.run(
         "CREATE TABLE $t_versioned AS $t ENGINE = ReplacingMergeTree(v) PARTITION BY toYYYYMM(at)"
             + " ORDER BY n SETTINGS non_replicated_deduplication_window = 0");
@@ -216,6 +218,7 @@ class ViewFaultsIT {
   private static List<String> names(ClickHouseSink<Long> sink) throws Exception {
     return sink.inexactViews().stream()
         .map(message -> message.replaceFirst(".*?view \\S+_user_(\\w+).*", "$1"))
+        .distinct()
         .toList();
   }
 

@@ -5,6 +5,7 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowBuffer;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
@@ -38,7 +39,7 @@ public final class BlockSealer {
     while (sealed.isEmpty() && events.hasNext()) {
       NormalizedEvent event = events.next();
       RowBuffer row = encoder.encode(event);
-      sealed.addAll(assembler.add(EventRows.partition(event), row.array(), row.size()));
+      sealed.addAll(assembler.add(Shard.ONLY, EventRows.partition(event), row.array(), row.size()));
     }
     if (sealed.isEmpty()) {
       sealed.addAll(assembler.sealAll());

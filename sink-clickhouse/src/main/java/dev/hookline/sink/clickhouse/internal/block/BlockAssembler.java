@@ -22,11 +22,13 @@ public final class BlockAssembler {
   /** If the buffers of all open blocks exceed this size, their rows are compressed early. */
   static final int MAX_BUFFER_BYTES = 8 << 20;
 
+  private record Partition(Shard shard, Object key) {}
+
   private final byte[] header;
   private final BlockLimits limits;
   private final Supplier<BlockToken> tokens;
   private final Clock clock;
-  private final Map<Object, OpenBlock> open = new LinkedHashMap<>();
+  private final Map<Partition, OpenBlock> open = new LinkedHashMap<>();
   private long bufferBytes;
   private long openCompressedBytes;
 
@@ -60,7 +62,7 @@ public final class BlockAssembler {
   }
 
   /** The compressed size of the open blocks. Excludes the rows that are not compressed yet. */
-  public long openCompressedBytes() {
+  long openCompressedBytes() {
     return openCompressedBytes;
   }
 
@@ -70,18 +72,19 @@ public final class BlockAssembler {
   }
 
   /**
-   * Adds a row to the block of its partition.
+   * Adds a row to the block of its shard and partition.
    *
-   * @param partition a key with equals and hashCode
+   * @param partitionKey a key with equals and hashCode
    * @param row the row is its first {@code length} bytes
    * @param length at most {@link #maxRowBytes()}
    * @return the blocks that were sealed, usually none
    */
-  public List<SealedBlock> add(Object partition, byte[] row, int length) {
+  public List<SealedBlock> add(Shard shard, Object partitionKey, byte[] row, int length) {
     if (length > maxRowBytes()) {
       throw new IllegalArgumentException(
           "a row of " + length + " bytes does not fit into a block: the limit is " + maxRowBytes());
     }
+    Partition partition = new Partition(shard, partitionKey);
     int bytes = length + OpenBlock.ROW_OVERHEAD;
     List<SealedBlock> sealed = new ArrayList<>(0);
     OpenBlock block = open.get(partition);
@@ -116,7 +119,7 @@ public final class BlockAssembler {
   /** Seals all open blocks, the oldest first. */
   public List<SealedBlock> sealAll() {
     List<SealedBlock> sealed = new ArrayList<>(open.size());
-    for (Object partition : List.copyOf(open.keySet())) {
+    for (Partition partition : List.copyOf(open.keySet())) {
       sealed.add(seal(partition));
     }
     return sealed;
@@ -141,16 +144,16 @@ public final class BlockAssembler {
   }
 
   /** Returns the partition of the largest open block; the oldest one on a tie. */
-  private Object largestPartition() {
+  private Partition largestPartition() {
     return open.entrySet().stream()
         .max(Comparator.comparingInt(entry -> entry.getValue().rawBytes()))
         .orElseThrow()
         .getKey();
   }
 
-  private SealedBlock seal(Object partition) {
+  private SealedBlock seal(Partition partition) {
     OpenBlock block = open.remove(partition);
     subtractFromTotals(block);
-    return block.seal(clock.millis());
+    return block.seal(partition.shard(), clock.millis());
   }
 }

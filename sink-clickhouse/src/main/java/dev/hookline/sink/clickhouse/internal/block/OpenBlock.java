@@ -57,7 +57,7 @@ final class OpenBlock {
     frame.releaseBuffer();
   }
 
-  SealedBlock seal(long nowMillis) {
-    return SealedBlock.seal(token, nowMillis, rows, rawBytes, frame.finish());
+  SealedBlock seal(Shard shard, long nowMillis) {
+    return SealedBlock.seal(token, shard, nowMillis, rows, rawBytes, frame.finish());
   }
 }

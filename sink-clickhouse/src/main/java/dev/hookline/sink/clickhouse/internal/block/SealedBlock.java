@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
+import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -17,11 +18,13 @@ import java.util.Arrays;
  */
 public record SealedBlock(
     BlockToken token,
+    Shard shard,
     long sealedAtMillis,
     int rows,
     int rawBytes,
     byte[] contentHash,
-    byte[] frame) {
+    byte[] frame)
+    implements PendingBlock {
   /** The length of a SHA-256. */
   static final int HASH_BYTES = 32;
 
@@ -35,19 +38,28 @@ public record SealedBlock(
   /**
    * Returns this block.
    *
-   * @throws IllegalArgumentException if the hash does not match the bytes
+   * @throws IOException if the hash does not match the bytes
    */
-  SealedBlock verified() {
+  SealedBlock verified() throws IOException {
     if (!Arrays.equals(contentHash, sha256(frame))) {
-      throw new IllegalArgumentException("block " + token + ": the content hash does not match");
+      throw new IOException("corrupt block " + token + ": the content hash does not match");
     }
     return this;
   }
 
   /** Seals {@code frame} under {@code token}. */
   static SealedBlock seal(
-      BlockToken token, long sealedAtMillis, int rows, int rawBytes, byte[] frame) {
-    return new SealedBlock(token, sealedAtMillis, rows, rawBytes, sha256(frame), frame);
+      BlockToken token, Shard shard, long sealedAtMillis, int rows, int rawBytes, byte[] frame) {
+    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, sha256(frame), frame);
+  }
+
+  SealedBlock withFrame(byte[] other) {
+    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, contentHash, other);
+  }
+
+  @Override
+  public int compressedBytes() {
+    return frame.length;
   }
 
   private static byte[] sha256(byte[] bytes) {
@@ -62,6 +74,7 @@ public record SealedBlock(
   public boolean equals(Object other) {
     return other instanceof SealedBlock that
         && token.equals(that.token)
+        && shard.equals(that.shard)
         && sealedAtMillis == that.sealedAtMillis
         && rows == that.rows
         && rawBytes == that.rawBytes
@@ -75,6 +88,7 @@ public record SealedBlock(
 
   @Override
   public String toString() {
-    return "block %s (%d rows, %d bytes)".formatted(token, rows, rawBytes);
+    String ofShard = shard.count() > 1 ? ", shard " + (shard.index() + 1) : "";
+    return "block %s (%d rows, %d bytes%s)".formatted(token, rows, rawBytes, ofShard);
   }
 }

@@ -1,42 +1,33 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
-import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
-import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
-import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
-import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
-import dev.hookline.sink.clickhouse.internal.row.PartitionExpression;
+import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
-import java.util.List;
 
 /**
- * A task's connection to a table that has passed the {@link TargetCheck}. If the server rejects a
- * block, the check runs again to find the cause.
+ * A task's connection to one shard's table, which has passed the {@link TargetCheck}. If the server
+ * rejects a block, the check runs again to find the cause.
  */
-public final class CheckedConnection implements InsertAttempt {
-  private final SinkSettings settings;
+final class CheckedConnection implements InsertAttempt {
   private final ServerConnection server;
   private final TargetCheck check;
   private final TargetCheck.Result result;
   private final VerifyingInserter verifyingInserter;
 
   private CheckedConnection(
-      SinkSettings settings,
       ServerConnection server,
       TargetCheck check,
       TargetCheck.Result result,
       VerifyingInserter verifyingInserter) {
-    this.settings = settings;
     this.server = server;
     this.check = check;
     this.result = result;
@@ -50,25 +41,28 @@ public final class CheckedConnection implements InsertAttempt {
    * @throws TargetValidationException if the table, a view or the server does not support the sink
    * @throws IOException if the server does not respond within the retry budget
    */
-  public static CheckedConnection open(SinkSettings settings, long unverifiedBeforeMillis)
+  static CheckedConnection open(
+      SinkSettings settings,
+      ConnectionSettings replicas,
+      TargetTable target,
+      long unverifiedBeforeMillis)
       throws IOException, InterruptedException {
-    ServerConnection server = new ServerConnection(settings.connection(), settings.target());
+    ServerConnection server = new ServerConnection(replicas, target);
     boolean passed = false;
     try {
       TargetCheck check =
-          new TargetCheck(server, settings.target(), settings.deliveryMode(), settings.retries());
+          new TargetCheck(server, target, settings.deliveryMode(), settings.retries());
       TargetCheck.Result result = check.run();
       server.sendDeduplicateInsert(result.server().hasSetting(ReservedSettings.DEDUPLICATE_INSERT));
       server.materializedBlock(result.materializedBlock());
       passed = true;
       return new CheckedConnection(
-          settings,
           server,
           check,
           result,
           new VerifyingInserter(
               server,
-              new ViewRepair(server, settings.target()),
+              new ViewRepair(server, target),
               settings.deliveryMode(),
               unverifiedBeforeMillis));
     } finally {
@@ -78,47 +72,24 @@ public final class CheckedConnection implements InsertAttempt {
     }
   }
 
-  /** Connects, and returns a message for each view that is not strict and may be inexact. */
-  public static List<String> inexactViews(SinkSettings settings)
-      throws IOException, InterruptedException {
-    try (ServerConnection server = new ServerConnection(settings.connection(), settings.target())) {
-      TargetCheck check =
-          new TargetCheck(server, settings.target(), settings.deliveryMode(), settings.retries());
-      return List.copyOf(check.inexactViews().values());
-    } catch (QueryFailedException e) {
-      throw new IOException("the views of " + settings.target() + " cannot be checked", e);
-    }
+  ServerConnection server() {
+    return server;
   }
 
-  /**
-   * The sink's columns with the table's types, which may differ in LowCardinality. The server
-   * requires the table's types in a block's header.
-   */
-  public TableSchema storedSchema() {
-    return result.storedSchema();
-  }
-
-  /** The table's partition key; null if the sink declares its own. */
-  public PartitionExpression.Key derivedKey() {
-    return result.derivedKey();
-  }
-
-  /** Returns an inserter that retries. It owns this connection. */
-  public BlockInserter inserter(InsertMetrics metrics) {
-    return new BlockInserter(
-        this,
-        settings.target(),
-        () -> new RetryBudget(settings.retries()),
-        new RejectedBlockStore(settings.rejectedBlocksDirectory(), settings.target()),
-        metrics);
+  TargetCheck.Result result() {
+    return result;
   }
 
   @Override
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
     InsertOutcome outcome = verifyingInserter.insert(block);
-    return outcome instanceof Failed failed && !failed.kind().isRetried()
-        ? check.explain(failed)
-        : outcome;
+    if (outcome instanceof Failed failed) {
+      if (!failed.kind().isRetried()) {
+        return check.explain(failed);
+      }
+      server.switchReplica();
+    }
+    return outcome;
   }
 
   @Override

@@ -69,6 +69,13 @@ final class SystemTableReader {
                   + " CLUSTER \\S+)? TO (?:%1$s\\.)?%1$s(?= |$)")
               .formatted(IDENTIFIER));
 
+  /**
+   * Matches an engine with a version column. That column follows the ZooKeeper path and replica
+   * name, if any.
+   */
+  private static final Pattern VERSIONED =
+      Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
+
   private final ServerConnection server;
   private final TargetTable sinkTable;
 
@@ -99,6 +106,12 @@ final class SystemTableReader {
       next = views.stream().flatMap(view -> view.target().directViews().stream()).toList();
     }
     return dependents;
+  }
+
+  /** Whether the user may wait for a replica of the sink's table to catch up. */
+  boolean maySyncReplica() throws QueryFailedException, InterruptedException {
+    String sql = "CHECK GRANT SYSTEM SYNC REPLICA ON " + sinkTable.quoted();
+    return server.query(sql, Map.of()).get(0).getInteger(1) == 1;
   }
 
   /** Returns an expression in the server's notation. An empty expression stays empty. */
@@ -149,7 +162,7 @@ final class SystemTableReader {
   private static TableInfo table(
       TableName name, GenericRecord row, Map<String, TableInfo.Column> columns) {
     String engine = row.getString("engine");
-    boolean replicated = engine.startsWith("Replicated") || engine.startsWith("Shared");
+    boolean replicated = TableState.REPLICATED.matcher(engine).lookingAt();
     String windowSetting = (replicated ? "replicated_" : "non_replicated_") + WINDOW;
     Matcher explicitWindow =
         Pattern.compile("\\b" + windowSetting + " = '?(\\d+)").matcher(row.getString("full"));
@@ -160,7 +173,7 @@ final class SystemTableReader {
         engine,
         partitionKey(row.getString("partition")),
         withoutParentheses(row.getString("sorting_key")),
-        TableState.VERSIONED.matcher(row.getString("full")).lookingAt(),
+        VERSIONED.matcher(row.getString("full")).lookingAt(),
         windowSetting,
         Long.parseLong(
             explicitWindow.find() ? explicitWindow.group(1) : row.getString("default_window")),

@@ -56,6 +56,11 @@ record TableInfo(
     return engine.endsWith("MergeTree");
   }
 
+  /** Whether other servers can have the same rows. */
+  boolean isReplicated() {
+    return TableState.REPLICATED.matcher(engine).lookingAt();
+  }
+
   /** Whether merges keep every row. */
   boolean isPlain() {
     return TableState.PLAIN.matcher(engine).matches();

@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import dev.hookline.sink.clickhouse.internal.client.SqlText;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 
 /** The full name of a table or view. */

@@ -1,10 +1,9 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import static dev.hookline.sink.clickhouse.internal.row.CodecResolver.valueType;
-
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
+import dev.hookline.sink.clickhouse.internal.row.TypeWidening;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,10 +51,7 @@ final class TableValidator {
       return List.of(
           "its engine is "
               + table.engine()
-              + ", which has no deduplication window: "
-              + (table.engine().equals("Distributed")
-                  ? "write to the local table of a shard"
-                  : "use an engine of the MergeTree family"));
+              + ", which has no deduplication window: use an engine of the MergeTree family");
     }
     checkColumns();
     checkPartitionKey();
@@ -101,7 +97,7 @@ final class TableValidator {
     boolean isBlock = name.equals(TableSchema.INGEST_BLOCK);
     if (stored == null) {
       problems.add(missingColumn(name, isBlock ? HIDDEN_BLOCK_COLUMN : type));
-    } else if (!valueType(stored.type()).equals(valueType(type))) {
+    } else if (!TypeWidening.holds(stored.type(), type)) {
       problems.add(
           ("column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
                   + " %s MODIFY COLUMN `%s` %s")

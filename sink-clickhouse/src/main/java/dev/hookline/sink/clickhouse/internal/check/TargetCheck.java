@@ -8,6 +8,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
+import dev.hookline.sink.clickhouse.internal.row.CodecResolver;
 import dev.hookline.sink.clickhouse.internal.row.PartitionExpression;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,11 +33,12 @@ final class TargetCheck {
   /**
    * The result of a check that has passed.
    *
-   * @param storedSchema the sink's columns with the table's types
+   * @param storedSchema the sink's columns, with the table's types if those have the same format
    * @param derivedKey null if the sink declares its partition key
    */
   record Result(
       ServerInfo server,
+      TableInfo table,
       TableSchema storedSchema,
       PartitionExpression.Key derivedKey,
       boolean materializedBlock) {}
@@ -60,10 +63,23 @@ final class TargetCheck {
    * @throws IOException if the server rejects a query, or does not respond within the retry budget
    */
   Result run() throws IOException, InterruptedException {
+    return retrying(server, target, retryPolicy, this::runOnce);
+  }
+
+  /** Queries that validate a table. */
+  @FunctionalInterface
+  interface Step<R> {
+    R run() throws IOException, InterruptedException;
+  }
+
+  /** Runs a step, and repeats it on the next replica while its queries may succeed later. */
+  static <R> R retrying(
+      ServerConnection server, TargetTable target, RetryPolicy retryPolicy, Step<R> step)
+      throws IOException, InterruptedException {
     RetryBudget retries = new RetryBudget(retryPolicy);
     while (true) {
       try {
-        return runOnce();
+        return step.run();
       } catch (QueryFailedException e) {
         if (!e.kind().isRetried()) {
           throw new IOException(
@@ -78,6 +94,7 @@ final class TargetCheck {
                   .formatted(target, retryPolicy.budget().toMillis(), e.getMessage()),
               e);
         }
+        server.switchReplica();
       }
     }
   }
@@ -132,6 +149,7 @@ final class TargetCheck {
     List<String> problems = new ArrayList<>(info.problems());
     problems.addAll(new TableValidator(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
+      replicationProblem(table, systemTables).ifPresent(problems::add);
       List<ViewInfo> views =
           systemTables.dependentViews(table, found -> found.name().isStrictFor(target));
       for (ViewInfo view : views) {
@@ -151,7 +169,7 @@ final class TargetCheck {
         derivedKey = systemTables.partitionExpression().compile(partitionKey);
       } catch (IllegalArgumentException | DateTimeException e) {
         problems.add(
-            "the sink cannot compute its partition key (%s): add partitionedBy(\"%s\", …). For Flink SQL, partition the table by a column that the query computes"
+            "the sink cannot compute its partition key (%s): add partitionedBy(\"%s\", …). For Flink SQL, set 'sink.partition-column'"
                 .formatted(e.getMessage(), partitionKey));
       }
     }
@@ -160,11 +178,33 @@ final class TargetCheck {
     }
     return new Result(
         info,
+        table,
         new TableSchema(
             target.schema().columns().stream()
-                .map(column -> Column.of(column.name(), table.columns().get(column.name()).type()))
+                .map(column -> inHeader(column, table.columns().get(column.name()).type()))
                 .toList()),
         derivedKey,
         table.columns().get(TableSchema.INGEST_BLOCK).defaultKind().equals("MATERIALIZED"));
+  }
+
+  /** The table's type saves a conversion if it differs only in LowCardinality or the like. */
+  private static Column inHeader(Column written, String storedType) {
+    return CodecResolver.valueType(storedType).equals(CodecResolver.valueType(written.type()))
+        ? Column.of(written.name(), storedType)
+        : written;
+  }
+
+  private Optional<String> replicationProblem(TableInfo table, SystemTableReader systemTables)
+      throws QueryFailedException, InterruptedException {
+    if (table.isReplicated() && !systemTables.maySyncReplica()) {
+      return Optional.of(
+          "a lagging replica would hide a block from the sink: GRANT SYSTEM SYNC REPLICA ON "
+              + table.name());
+    } else if (!table.isReplicated() && server.hasReplicas()) {
+      return Optional.of(
+          "endpoint lists several replicas, but its engine is %s: use a Replicated engine, or separate shards with semicolons"
+              .formatted(table.engine()));
+    }
+    return Optional.empty();
   }
 }

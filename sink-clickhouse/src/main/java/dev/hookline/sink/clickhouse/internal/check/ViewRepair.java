@@ -6,6 +6,7 @@ import dev.hookline.sink.clickhouse.internal.client.BlockFinder;
 import dev.hookline.sink.clickhouse.internal.client.DependentViews;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
+import dev.hookline.sink.clickhouse.internal.client.SqlText;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.time.Duration;

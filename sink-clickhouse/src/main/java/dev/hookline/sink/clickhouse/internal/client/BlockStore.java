@@ -18,8 +18,8 @@ public interface BlockStore {
   /** Counts the block's rows in the parts that were written since it was sealed. */
   BlockFinder.Found findRecent(SealedBlock block) throws QueryFailedException, InterruptedException;
 
-  /** Whether the table has a part that a merge has written. */
-  boolean hasMerged() throws QueryFailedException, InterruptedException;
+  /** Waits until this replica has fetched the parts that the other replicas have written. */
+  void syncReplica() throws QueryFailedException, InterruptedException;
 
   /** Reads the engine, and what the server has been through since the block was sealed. */
   TableState stateSince(SealedBlock block) throws QueryFailedException, InterruptedException;

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -34,7 +35,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * A task's connection to the server, through client-v2. Each request ends within {@code
+ * A task's connection to one server at a time, through client-v2. Each request ends within {@code
  * requestTimeout}.
  *
  * <p>The client uses blocking sockets. Neither an interrupt nor a read timeout ends a write to a
@@ -55,6 +56,9 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+
+  /** The server's error for a header whose types differ from the table's. */
+  private static final int INCORRECT_DATA = 117;
 
   private final ConnectionSettings settings;
   private final TargetTable target;
@@ -79,6 +83,11 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
           });
   private boolean sendDeduplicateInsert;
   private boolean materializedBlock;
+
+  /** Whether the last block needed a conversion to the table's types, as the next one will. */
+  private boolean converts;
+
+  private int replica;
   private Client client;
   private boolean closed;
 
@@ -89,9 +98,25 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     this.finder = new BlockFinder(this, target.database(), target.table());
   }
 
-  /** The server's address. */
-  public URI endpoint() {
-    return settings.endpoint();
+  /** The address of the current replica. */
+  public synchronized URI endpoint() {
+    return settings.replicas().get(replica);
+  }
+
+  /**
+   * Sends further requests to the next replica, if there are several. Call it only between two
+   * attempts, because a search must reach the replica that has just been synced.
+   */
+  public synchronized void switchReplica() {
+    if (hasReplicas()) {
+      replica = (replica + 1) % settings.replicas().size();
+      closeClient();
+    }
+  }
+
+  /** Whether the sink lists several URLs for this shard. */
+  public boolean hasReplicas() {
+    return settings.replicas().size() > 1;
   }
 
   /**
@@ -156,10 +181,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public boolean hasMerged() throws QueryFailedException, InterruptedException {
-    // A part's name is partition_first_last_level.
-    String sql = "SELECT 1 FROM %s WHERE splitByChar('_', _part)[4] != '0' LIMIT 1";
-    return !query(sql.formatted(target.quoted()), Map.of()).isEmpty();
+  public void syncReplica() throws QueryFailedException, InterruptedException {
+    query("SYSTEM SYNC REPLICA " + target.quoted() + " LIGHTWEIGHT", Map.of());
   }
 
   @Override
@@ -171,15 +194,40 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   @Override
   public InsertOutcome insert(SealedBlock block, String deduplicationToken)
       throws InterruptedException {
+    String table = materializedBlock ? target.quotedWithColumns() : target.quoted();
+    InsertTarget direct = new InsertTarget(table, Map.of());
+    try {
+      Optional<InsertTarget> converting =
+          converts ? InsertTarget.converting(this, target, block) : Optional.empty();
+      InsertOutcome outcome = insert(converting.orElse(direct), block, deduplicationToken);
+      if (converting.isEmpty()
+          && outcome instanceof Failed failed
+          && failed.code() == INCORRECT_DATA) {
+        converting = InsertTarget.converting(this, target, block);
+        if (converting.isPresent()) {
+          outcome = insert(converting.get(), block, deduplicationToken);
+        }
+      }
+      converts = converting.isPresent();
+      return outcome;
+    } catch (QueryFailedException e) {
+      return e.asOutcome();
+    }
+  }
+
+  private InsertOutcome insert(InsertTarget into, SealedBlock block, String deduplicationToken)
+      throws InterruptedException {
+    InsertSettings insertSettings = settingsFor(block, deduplicationToken);
+    into.settings().forEach(insertSettings::serverSetting);
     try {
       return await(
           () -> {
             client()
                 .insert(
-                    materializedBlock ? target.quotedWithColumns() : target.quoted(),
+                    into.clause(),
                     bytesOf(block),
                     ClickHouseFormat.RowBinaryWithNamesAndTypes,
-                    settingsFor(block, deduplicationToken))
+                    insertSettings)
                 .get()
                 .close();
             return new Written();
@@ -266,7 +314,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
       long connectTimeout = Math.min(CONNECT_TIMEOUT.toMillis(), requestTimeout);
       Client.Builder builder =
           new Client.Builder()
-              .addEndpoint(settings.endpoint().toString())
+              .addEndpoint(endpoint().toString())
               .setUsername(settings.user())
               .setPassword(settings.password().reveal())
               .setDefaultDatabase(target.database())

@@ -10,22 +10,16 @@ import java.util.regex.Pattern;
  * What decides whether a block's token and its rows can be trusted.
  *
  * @param plain whether the engine is a plain MergeTree, whose merges keep every row
- * @param versioned whether the engine is a ReplacingMergeTree with a version column
  * @param quorum whether each insert waits for other replicas
  * @param restarted whether the server may have restarted since the block was sealed
  */
-public record TableState(
-    boolean plain, boolean versioned, boolean replicated, boolean quorum, boolean restarted) {
-
-  /**
-   * Matches an engine with a version column. That column follows the ZooKeeper path and replica
-   * name, if any.
-   */
-  public static final Pattern VERSIONED =
-      Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
+public record TableState(boolean plain, boolean replicated, boolean quorum, boolean restarted) {
 
   /** Matches an engine whose merges keep every row. */
   public static final Pattern PLAIN = Pattern.compile("(Replicated|Shared)?MergeTree");
+
+  /** Matches an engine whose servers share their tokens, and see a new part after a delay. */
+  public static final Pattern REPLICATED = Pattern.compile("Replicated|Shared");
 
   private static final String STATE =
       """
@@ -42,14 +36,13 @@ public record TableState(
     GenericRecord row =
         server.query(STATE, Map.of("database", table.database(), "table", table.table())).get(0);
     String engine = row.getString("definition");
-    boolean replicated = engine.startsWith("Replicated");
+    boolean replicated = REPLICATED.matcher(engine).lookingAt();
     String quorum = insertSettings.getOrDefault("insert_quorum", row.getString("quorum"));
     // Either clock may be behind, as after a reboot.
     long ageMillis =
         Math.max(System.currentTimeMillis(), row.getLong("now_millis")) - block.sealedAtMillis();
     return new TableState(
         PLAIN.matcher(engine).lookingAt(),
-        VERSIONED.matcher(engine).lookingAt(),
         replicated,
         replicated && !quorum.matches("[01]"),
         ageMillis < 0 || row.getLong("uptime_millis") <= ageMillis);

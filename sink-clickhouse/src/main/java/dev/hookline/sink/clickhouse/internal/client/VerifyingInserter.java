@@ -1,6 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
@@ -11,46 +12,71 @@ import org.slf4j.LoggerFactory;
 /**
  * Inserts blocks, and verifies that their rows exist after an attempt with an unknown outcome.
  *
- * <p>ClickHouse logs a deduplication token before it publishes the part. A server that is killed in
- * between knows the token but has no rows. It then discards the retry as a duplicate and reports
- * success. A block is inserted atomically, so one row proves that it is there. If two queries find
- * no row, the same bytes are sent with a new token.
+ * <p>A token does not prove that the rows exist. ClickHouse logs it before it publishes the part,
+ * so after a kill or a failed write the server discards each retry and reports success. Nor do the
+ * rows prove that the token exists, because a power cut or a full window removes it. So a repeated
+ * attempt has three steps:
  *
- * <p>The same can happen in the target table of a materialized view. So the views are repaired once
- * the block is found in the table.
+ * <ol>
+ *   <li>{@link #isComplete}: if the token may be gone, look for the block instead of sending it.
+ *   <li>{@link #send} the block. Only its token keeps an earlier attempt that still runs from
+ *       writing it twice.
+ *   <li>{@link #verify}: look for the block, and give it a new token if its rows are missing. A
+ *       block is inserted atomically, so one row proves that it is there.
+ * </ol>
  *
- * <p>A power cut causes the reverse: the rows are synced, but the token is not. So if the server
- * has restarted, a block that the table has is not sent again. Without a restart it is sent again,
- * because only its token keeps an attempt that still runs from filling a view twice.
- *
- * <p>A replicated table gets the block again. Its tokens are safe in Keeper, and rows on one
- * replica do not prove a quorum. The server waits for the quorum even if it discards a duplicate.
- *
- * <p>A plain MergeTree would keep a second copy, and its window may have forgotten the token. So
- * with {@code EXACTLY_ONCE} it gets no block that it has, unless the insert must wait for a quorum.
- *
- * <p>Missing rows do not prove a missing insert: a merge may have replaced, summed or collapsed
- * them. So the block gets no new token if its token certainly had a part. In doubt, a loss is
- * worse.
- *
- * <p>Not thread-safe. A block must be written before the next one is sent.
+ * <p>{@code FaultOrdersTest} runs this class through every order of faults. Not thread-safe. A
+ * block must be written before the next one is sent.
  */
 public final class VerifyingInserter {
+
   private static final Logger LOG = LoggerFactory.getLogger(VerifyingInserter.class);
 
-  /** After this many queries that find no row, the block is sent with a new token. */
-  private static final int MAX_MISSES = 2;
+  /**
+   * An earlier attempt may still be running on the server, so a new token needs two misses in a
+   * row.
+   */
+  private static final int MISSES_PER_TOKEN = 2;
+
+  /** What is known about the earlier attempts for a block. */
+  private enum History {
+    /** There was none. */
+    NONE,
+    /** The server has reported no error, but a response is missing. */
+    UNANSWERED,
+    /** The server has reported an error, or may have reported one to an earlier run of the task. */
+    FAILED
+  }
+
+  /**
+   * The state of the current block.
+   *
+   * @param misses how often the server has reported success although the rows were missing
+   */
+  private record Attempts(BlockToken block, History history, int misses) {
+
+    /** A failed insert may explain the next miss, so the count for this token starts again. */
+    Attempts after(Failed failure) {
+      boolean failed = history == History.FAILED || failure.code() != 0;
+      return new Attempts(
+          block, failed ? History.FAILED : History.UNANSWERED, misses - misses % MISSES_PER_TOKEN);
+    }
+
+    Attempts afterMiss() {
+      return new Attempts(block, history, misses + 1);
+    }
+
+    String token() {
+      int suffix = misses / MISSES_PER_TOKEN;
+      return suffix == 0 ? block.toString() : block + "-" + suffix;
+    }
+  }
 
   private final BlockStore table;
   private final DependentViews views;
   private final DeliveryMode mode;
   private final long unverifiedBeforeMillis;
-  private String currentToken = "";
-  private boolean needsVerification;
-  private boolean hasUnknownAttempts;
-  private boolean hadServerError;
-  private int misses;
-  private int tokenSuffix;
+  private Attempts attempts;
 
   /**
    * Creates an inserter that writes {@code table} and repairs {@code views}.
@@ -68,35 +94,48 @@ public final class VerifyingInserter {
 
   /** Makes one attempt to insert a block, and a second one if it needs a new token. */
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
-    String token = block.token().toString();
-    if (!token.equals(currentToken)) {
-      currentToken = token;
-      boolean clockWentBack =
-          unverifiedBeforeMillis > 0 && block.sealedAtMillis() > System.currentTimeMillis();
-      hasUnknownAttempts = block.sealedAtMillis() < unverifiedBeforeMillis || clockWentBack;
-      needsVerification = hasUnknownAttempts;
-      hadServerError = false;
-      misses = 0;
-      tokenSuffix = 0;
+    if (attempts == null || !attempts.block().equals(block.token())) {
+      attempts =
+          new Attempts(block.token(), mayBeRestored(block) ? History.FAILED : History.NONE, 0);
     }
     try {
-      return needsVerification && isComplete(block) ? new Written() : send(block);
+      return attempts.history() != History.NONE && isComplete(block) ? new Written() : send(block);
     } catch (QueryFailedException e) {
       return e.asOutcome();
     }
   }
 
+  private boolean mayBeRestored(SealedBlock block) {
+    boolean clockWentBack =
+        unverifiedBeforeMillis > 0 && block.sealedAtMillis() > System.currentTimeMillis();
+    return block.sealedAtMillis() < unverifiedBeforeMillis || clockWentBack;
+  }
+
   /** Looks for a block whose token may be gone. If the table has it, completes the views. */
   private boolean isComplete(SealedBlock block) throws QueryFailedException, InterruptedException {
     TableState state = table.stateSince(block);
-    if (state.plain() && mode == DeliveryMode.EXACTLY_ONCE && !state.quorum()) {
-      BlockFinder.Found found = table.findRecent(block);
-      if (found.rows() > 0 && !views.completeWithoutInsert(block, found)) {
-        views.repair(block);
-      }
-      return found.rows() > 0;
+    if (state.quorum()) {
+      return false; // rows on one replica prove no quorum, and even a duplicate insert waits for it
+    } else if (state.plain() && mode == DeliveryMode.EXACTLY_ONCE) {
+      return isCompleteInPlainTable(block, state); // the table would keep a second copy
+    } else if (state.replicated()) {
+      return false; // the tokens are safe in Keeper
+    } else {
+      return state.restarted() && isCompleteAfterRestart(block); // it may have been a power cut
     }
-    return state.restarted() && !state.replicated() && isCompleteAfterRestart(block);
+  }
+
+  private boolean isCompleteInPlainTable(SealedBlock block, TableState state)
+      throws QueryFailedException, InterruptedException {
+    BlockFinder.Found found = table.findRecent(block);
+    if (found.rows() == 0 && state.replicated()) {
+      table.syncReplica();
+      found = table.findRecent(block);
+    }
+    if (found.rows() > 0 && !views.completeWithoutInsert(block, found)) {
+      views.repair(block);
+    }
+    return found.rows() > 0;
   }
 
   private boolean isCompleteAfterRestart(SealedBlock block)
@@ -113,61 +152,53 @@ public final class VerifyingInserter {
     }
   }
 
-  private InsertOutcome send(SealedBlock block) throws InterruptedException {
-    InsertOutcome outcome = table.insert(block, deduplicationToken(block));
+  private InsertOutcome send(SealedBlock block) throws QueryFailedException, InterruptedException {
+    InsertOutcome outcome = table.insert(block, attempts.token());
     if (outcome instanceof Failed failed) {
-      hadServerError |= failed.code() != 0;
-      needsVerification = true;
-      return outcome;
+      attempts = attempts.after(failed);
+      return failed;
     }
-    return needsVerification ? verify(block) : outcome;
+    return attempts.history() == History.NONE ? outcome : verify(block);
   }
 
-  private String deduplicationToken(SealedBlock block) {
-    return tokenSuffix == 0 ? block.token().toString() : block.token() + "-" + tokenSuffix;
-  }
-
-  private InsertOutcome verify(SealedBlock block) throws InterruptedException {
-    try {
+  private InsertOutcome verify(SealedBlock block)
+      throws QueryFailedException, InterruptedException {
+    if (table.contains(block)) {
+      return withViewsRepaired(block);
+    }
+    TableState state = table.stateSince(block);
+    if (state.replicated()) {
+      table.syncReplica();
       if (table.contains(block)) {
-        views.repair(block);
-        return new Written();
-      } else if (tokenHadPart(table.stateSince(block))) {
-        return new Written();
+        return withViewsRepaired(block);
       }
-    } catch (QueryFailedException e) {
-      return e.asOutcome();
     }
-    misses++;
-    if (misses < MAX_MISSES) {
-      // An earlier attempt may still be running on the server.
-      return new Failed(
-          FailureKind.OUTCOME_UNKNOWN,
-          0,
-          new IOException(
-              "the server dropped " + block + " as a duplicate, but its rows are missing"));
+    if (tokenHadPart(state)) {
+      return new Written(); // a merge has replaced, summed or collapsed the rows
     }
-    misses = 0;
-    tokenSuffix++;
-    LOG.warn(
-        "the server dropped {} as a duplicate, but its rows are missing: resending it"
-            + " with token {}",
-        block,
-        deduplicationToken(block));
+    String problem = "the server dropped " + block + " as a duplicate, but its rows are missing";
+    attempts = attempts.afterMiss();
+    if (attempts.misses() % MISSES_PER_TOKEN != 0) {
+      return new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException(problem));
+    }
+    LOG.warn("{}: resending it with token {}", problem, attempts.token());
     // Success is verified again: an earlier run of the task may have used this token as well.
     return send(block);
   }
 
-  /** A token lacks its part only after a kill, a failed write, or the loss of a replica. */
-  private boolean tokenHadPart(TableState state) throws QueryFailedException, InterruptedException {
-    if (state.versioned() && (hasUnknownAttempts || state.replicated())) {
-      return false; // a second copy does no harm, so the least doubt is enough
-    } else if (state.replicated()) {
-      return state.quorum();
-    } else if (state.plain() || state.restarted() || hadServerError) {
-      return false;
-    }
-    // The errors of an earlier task are unknown, so a merge must explain the missing rows.
-    return !hasUnknownAttempts || table.hasMerged();
+  private Written withViewsRepaired(SealedBlock block)
+      throws QueryFailedException, InterruptedException {
+    views.repair(block);
+    return new Written();
+  }
+
+  /** Whether the block was certainly written under its token. In doubt, a loss is worse. */
+  private boolean tokenHadPart(TableState state) {
+    // A part can be lost with its replica, and a duplicate that waits for its quorum then succeeds.
+    // On one server, only a kill or a failed write leaves a token without its part.
+    return !state.plain() // its merges keep every row
+        && !state.replicated()
+        && !state.restarted()
+        && attempts.history() == History.UNANSWERED;
   }
 }

@@ -1,14 +1,17 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
+import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
+import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import org.apache.flink.api.connector.sink2.Committer;
+import org.apache.flink.api.connector.sink2.Committer.CommitRequest;
 import org.apache.flink.api.connector.sink2.CommitterInitContext;
 
 /**
@@ -22,11 +25,12 @@ import org.apache.flink.api.connector.sink2.CommitterInitContext;
  * {@code CommitRequest}: {@code signalFailedWith…} drops the block silently, and {@code retryLater}
  * retries ten times within milliseconds.
  */
-public final class BlockCommitter implements Committer<SealedBlock> {
+public final class BlockCommitter implements Committer<PendingBlock> {
   /** How far the clock of another TaskManager, which sealed a block, may be ahead. */
   private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
   private final ParallelInserter inserter;
+  private final BlockFileReader files;
   private final InsertMetrics metrics;
   private final UncommittedBlocks uncommitted;
   private final long restoredAtMillis;
@@ -38,10 +42,12 @@ public final class BlockCommitter implements Committer<SealedBlock> {
    */
   BlockCommitter(
       ParallelInserter inserter,
+      BlockFileReader files,
       InsertMetrics metrics,
       UncommittedBlocks uncommitted,
       long restoredAtMillis) {
     this.inserter = inserter;
+    this.files = files;
     this.metrics = metrics;
     this.uncommitted = uncommitted;
     this.restoredAtMillis = restoredAtMillis;
@@ -53,34 +59,55 @@ public final class BlockCommitter implements Committer<SealedBlock> {
    * @param sinkId distinguishes the sinks of a job
    */
   public static BlockCommitter create(
-      SinkSettings settings, UUID sinkId, CommitterInitContext context) {
+      SinkSettings settings,
+      UUID sinkId,
+      JobCheckpoints checkpoints,
+      CommitterInitContext context) {
     InsertMetrics metrics = new InsertMetrics(context.metricGroup());
-    boolean restored = context.getRestoredCheckpointId().isPresent();
+    // A batch job repeats a commit without a checkpoint.
+    boolean restored =
+        context.getRestoredCheckpointId().isPresent()
+            || context.getTaskInfo().getAttemptNumber() > 0;
     long restoredAtMillis = restored ? System.currentTimeMillis() : 0;
     long unverifiedBeforeMillis = restored ? restoredAtMillis + MAX_CLOCK_SKEW_MILLIS : 0;
     return new BlockCommitter(
         new ParallelInserter(
-            () -> CheckedConnection.open(settings, unverifiedBeforeMillis).inserter(metrics),
+            () -> ShardConnections.open(settings, unverifiedBeforeMillis).inserter(metrics),
             settings.parallelInserts()),
+        new BlockFileReader(checkpoints.blockFiles(settings)),
         metrics,
         UncommittedBlocks.ofCommitter(UncommittedBlocks.Key.of(sinkId, context)),
         restoredAtMillis);
   }
 
   @Override
-  public void commit(Collection<CommitRequest<SealedBlock>> requests)
+  public void commit(Collection<CommitRequest<PendingBlock>> requests)
       throws IOException, InterruptedException {
     if (requests.isEmpty()) {
       return;
     }
-    List<SealedBlock> blocks = requests.stream().map(CommitRequest::getCommittable).toList();
-    for (SealedBlock block : blocks) {
+    List<PendingBlock> blocks = requests.stream().map(CommitRequest::getCommittable).toList();
+    for (PendingBlock block : blocks) {
       // The writer of this attempt may have sealed blocks before the committer was created.
       if (block.sealedAtMillis() < restoredAtMillis && !uncommitted.contains(block.token())) {
         metrics.resent();
       }
     }
-    inserter.insert(blocks, block -> uncommitted.committed(block.token()));
+    uncommitted.commitStarted();
+    try {
+      inserter.insert(blocks, files, this::written);
+      files.remove(blocks);
+      blocks.forEach(block -> uncommitted.committed(block.token()));
+    } finally {
+      uncommitted.commitEnded();
+    }
+  }
+
+  /** A file counts against its limit until it is removed. */
+  private void written(PendingBlock block) {
+    if (block instanceof SealedBlock) {
+      uncommitted.committed(block.token());
+    }
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class JobValidator {
   }
 
   /** Whether the job takes checkpoints. Batch mode ignores the checkpoint interval. */
-  public static boolean hasCheckpoints(StreamExecutionEnvironment env) {
+  static boolean hasCheckpoints(StreamExecutionEnvironment env) {
     boolean batch =
         switch (env.getConfiguration().get(ExecutionOptions.RUNTIME_MODE)) {
           case BATCH -> true;

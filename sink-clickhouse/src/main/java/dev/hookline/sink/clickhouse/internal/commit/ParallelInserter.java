@@ -1,12 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
+import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -47,16 +50,17 @@ final class ParallelInserter implements AutoCloseable {
    * @throws IOException the first failure, with the others suppressed; some blocks may be in the
    *     table
    */
-  void insert(Collection<SealedBlock> blocks, Consumer<SealedBlock> written)
+  void insert(
+      Collection<PendingBlock> blocks, BlockFileReader files, Consumer<PendingBlock> written)
       throws IOException, InterruptedException {
     int neededConnections = Math.max(1, Math.min(connections, blocks.size()));
     while (inserters.size() < neededConnections) {
       inserters.add(opener.open());
     }
-    Queue<SealedBlock> pending = new ConcurrentLinkedQueue<>(blocks);
+    Queue<PendingBlock> pending = new ConcurrentLinkedQueue<>(blocks);
     AtomicBoolean failed = new AtomicBoolean();
     if (neededConnections == 1) {
-      insertAll(inserters.get(0), pending, failed, written);
+      insertAll(inserters.get(0), pending, files, failed, written);
       return;
     }
     if (threads == null) {
@@ -67,7 +71,7 @@ final class ParallelInserter implements AutoCloseable {
       running.add(
           threads.submit(
               () -> {
-                insertAll(inserter, pending, failed, written);
+                insertAll(inserter, pending, files, failed, written);
                 return null;
               }));
     }
@@ -85,19 +89,23 @@ final class ParallelInserter implements AutoCloseable {
    */
   private static void insertAll(
       BlockInserter inserter,
-      Queue<SealedBlock> pending,
+      Queue<PendingBlock> pending,
+      BlockFileReader files,
       AtomicBoolean failed,
-      Consumer<SealedBlock> written)
+      Consumer<PendingBlock> written)
       throws IOException, InterruptedException {
     RetryBudget retries = inserter.newRetryBudget();
     boolean done = false;
     try {
       while (!failed.get()) {
-        SealedBlock block = pending.poll();
+        PendingBlock block = pending.poll();
         if (block == null) {
           break;
         }
-        inserter.insert(block, retries);
+        Optional<SealedBlock> rows = files.read(block);
+        if (rows.isPresent()) {
+          inserter.insert(rows.get(), retries);
+        }
         written.accept(block);
       }
       done = true;

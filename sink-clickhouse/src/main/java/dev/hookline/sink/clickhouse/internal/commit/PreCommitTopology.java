@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import org.apache.flink.runtime.plugable.SerializationDelegate;
 import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -20,8 +20,8 @@ public final class PreCommitTopology {
   private PreCommitTopology() {}
 
   /** Returns the same stream, with an exchange between writer and committer. */
-  public static DataStream<CommittableMessage<SealedBlock>> separateTasks(
-      DataStream<CommittableMessage<SealedBlock>> blocks) {
+  public static DataStream<CommittableMessage<PendingBlock>> separateTasks(
+      DataStream<CommittableMessage<PendingBlock>> blocks) {
     return new DataStream<>(
         blocks.getExecutionEnvironment(),
         new PartitionTransformation<>(

@@ -1,7 +1,9 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
+import dev.hookline.sink.clickhouse.internal.block.BlockFile;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,8 +14,8 @@ import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.connector.sink2.InitContext;
 
 /**
- * Tracks the blocks of one subtask that are sealed but not committed yet. It serves only throttling
- * and metrics: Flink's state alone decides which blocks are sent.
+ * Tracks the blocks of one subtask that are sealed but not committed yet. It serves only limits and
+ * metrics: Flink's state alone decides which blocks are sent.
  *
  * <p>Flink does not notify a writer when its blocks are committed. But writer and committer of a
  * subtask usually run in the same JVM, where they share this object. If the committer runs
@@ -43,11 +45,14 @@ public final class UncommittedBlocks {
     }
   }
 
-  private record Entry(int bytes, long sealedAtMillis) {}
+  private record Entry(int bytes, boolean inFile, long sealedAtMillis) {}
 
   private final Key key;
   private final Map<BlockToken, Entry> blocks = new LinkedHashMap<>();
   private long bytes;
+  private long fileBytes;
+  private boolean committing;
+  private long committingSinceNanos;
   private int references;
   private boolean hasCommitter;
 
@@ -94,9 +99,12 @@ public final class UncommittedBlocks {
   }
 
   /** Adds a block. */
-  public synchronized void sealed(SealedBlock block) {
-    blocks.put(block.token(), new Entry(block.frame().length, block.sealedAtMillis()));
-    bytes += block.frame().length;
+  public synchronized void sealed(PendingBlock block) {
+    Entry entry =
+        new Entry(block.compressedBytes(), block instanceof BlockFile, block.sealedAtMillis());
+    blocks.put(block.token(), entry);
+    bytes += entry.bytes();
+    fileBytes += entry.inFile() ? entry.bytes() : 0;
   }
 
   /** Records that the writer has emitted all blocks to the committer. */
@@ -109,6 +117,7 @@ public final class UncommittedBlocks {
   private synchronized void clear() {
     blocks.clear();
     bytes = 0;
+    fileBytes = 0;
   }
 
   /** Removes a block that is in the table; ignores an unknown block, such as a restored block. */
@@ -116,6 +125,7 @@ public final class UncommittedBlocks {
     Entry entry = blocks.remove(token);
     if (entry != null) {
       bytes -= entry.bytes();
+      fileBytes -= entry.inFile() ? entry.bytes() : 0;
     }
   }
 
@@ -126,6 +136,37 @@ public final class UncommittedBlocks {
   /** The compressed size of all blocks. */
   public synchronized long bytes() {
     return bytes;
+  }
+
+  /** The part of {@link #bytes()} that is in files. */
+  public synchronized long fileBytes() {
+    return fileBytes;
+  }
+
+  /** The part of {@link #bytes()} that is in memory. */
+  public synchronized long memoryBytes() {
+    return bytes - fileBytes;
+  }
+
+  synchronized void commitStarted() {
+    committing = true;
+    committingSinceNanos = System.nanoTime();
+  }
+
+  synchronized void commitEnded() {
+    committing = false;
+    notifyAll();
+  }
+
+  /**
+   * Waits for the end of a commit that has run for at least a given time. The commit needs nothing
+   * from the writer, and ends or fails within its retry budget.
+   */
+  public synchronized void awaitCommitOlderThan(Duration age) throws InterruptedException {
+    while (committing
+        && Duration.ofNanos(System.nanoTime() - committingSinceNanos).compareTo(age) >= 0) {
+      wait();
+    }
   }
 
   /** When the oldest block was sealed, in epoch millis; empty if there is none. */

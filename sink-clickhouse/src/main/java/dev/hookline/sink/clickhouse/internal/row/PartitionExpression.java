@@ -69,7 +69,7 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
     }
     Function<ZonedDateTime, Object> period = period(call.name());
     Time time = argument(call);
-    ToLongFunction<ByteBuffer> seconds = epochSeconds(type(time.column()));
+    ToLongFunction<ByteBuffer> seconds = epochSeconds(time.column());
     boolean overflows =
         !WITHOUT_OVERFLOW.contains(call.name()) || indexOf(call.arguments().get(0)) < 0;
     return row -> {
@@ -139,7 +139,10 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
     throw unsupported(expression);
   }
 
-  private static ToLongFunction<ByteBuffer> epochSeconds(String type) {
+  private ToLongFunction<ByteBuffer> epochSeconds(int column) {
+    // The row has the written type, and the table may store a wider one.
+    String written = CodecResolver.valueType(schema.columns().get(column).type());
+    String type = type(column).startsWith("Date") ? written : type(column);
     ParsedType parsed = ParsedType.parse(type);
     return switch (parsed.name()) {
       case "Date" -> bytes -> Short.toUnsignedLong(bytes.getShort(0)) * DAY_SECONDS;

@@ -33,7 +33,7 @@ public final class RowEncoder<T> {
   private final RowBuffer buffer = new RowBuffer();
   private final RowBinaryFormatSerializer out = new RowBinaryFormatSerializer(buffer);
   private final Writer writer = new Writer();
-  private Object currentValue;
+  private T currentValue;
   private int nextColumn;
   private boolean hasOffsets;
 
@@ -72,11 +72,16 @@ public final class RowEncoder<T> {
     return buffer;
   }
 
+  /** Returns what an error message shows for a value. */
+  public Object describe(T value) {
+    return mapper.describe(value);
+  }
+
   /** Returns a copy of one column of the last row. */
-  ByteBuffer column(int index) {
+  public ByteBuffer column(int index) {
     if (!hasOffsets) {
       throw new IllegalStateException(
-          "the sink cannot compute the partition of an encodedRow: use partitionedBy(…)");
+          "the sink cannot compute the partition or shard of an encodedRow: use partitionedBy(…), and rand() as the sharding key");
     }
     int end = index + 1 < offsets.length ? offsets[index + 1] : buffer.size();
     return ByteBuffer.wrap(Arrays.copyOfRange(buffer.array(), offsets[index], end))
@@ -100,7 +105,7 @@ public final class RowEncoder<T> {
   private InvalidRowException invalid(Object value, InvalidValueException failure) {
     Column column = columns.get(nextColumn - 1);
     return new InvalidRowException(
-        column.name(), column.type(), value, failure.getMessage(), currentValue);
+        column.name(), column.type(), value, failure.getMessage(), describe(currentValue));
   }
 
   private static UncheckedIOException unexpected(IOException e) {

@@ -3,21 +3,26 @@ package dev.hookline.sink.clickhouse.internal.settings;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.io.Serializable;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
 /**
  * All settings of a sink except its functions. {@code ClickHouseSinkBuilder} describes them.
  *
+ * @param shards one, unless the target is a Distributed table
+ * @param blocksDirectory empty for the default
  * @param rejectedBlocksDirectory empty if rejected blocks are not saved
  */
 public record SinkSettings(
-    ConnectionSettings connection,
+    List<ConnectionSettings> shards,
     TargetTable target,
     DeliveryMode deliveryMode,
     BlockLimits blocks,
     RetryPolicy retries,
     Duration flushInterval,
     long maxUncommittedBytes,
+    String blocksDirectory,
+    long maxBlockFilesBytes,
     int parallelInserts,
     String rejectedBlocksDirectory)
     implements Serializable {
@@ -30,11 +35,11 @@ public record SinkSettings(
 
     Objects.requireNonNull(flushInterval, "flushInterval");
     Objects.requireNonNull(rejectedBlocksDirectory, "rejectedBlocksDirectory");
-    int maxCompressedBlock = Math.min(blocks.maxBytes(), BlockLimits.MAX_COMPRESSED_BYTES);
-    if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < maxCompressedBlock) {
+    Objects.requireNonNull(blocksDirectory, "blocksDirectory");
+    if (maxUncommittedBytes < 0 || maxBlockFilesBytes < 0) {
       throw new IllegalArgumentException(
-          "maxUncommittedBytes is %d and must hold one compressed block of %d bytes"
-              .formatted(maxUncommittedBytes, maxCompressedBlock));
+          "maxUncommittedBytes is %d and maxBlockFilesBytes is %d: neither may be negative"
+              .formatted(maxUncommittedBytes, maxBlockFilesBytes));
     }
     if (parallelInserts < 1 || parallelInserts > MAX_PARALLEL_INSERTS) {
       throw new IllegalArgumentException(

@@ -33,6 +33,11 @@ public record TargetTable(
     return quoted() + " (* EXCEPT (ingest_block), ingest_block)";
   }
 
+  /** Returns the same target in another table, such as the local table of a shard. */
+  public TargetTable inTable(String database, String table) {
+    return new TargetTable(database, table, schema, partitionExpression, strictViews);
+  }
+
   private static void requireName(String what, String value) {
     Objects.requireNonNull(value, what + " is missing");
     if (value.isBlank() || value.indexOf('`') >= 0 || value.indexOf('\\') >= 0) {

@@ -6,6 +6,7 @@ import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.row.RowBuffer;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
+import dev.hookline.sink.clickhouse.internal.shard.ShardRouter;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  */
 final class RowBatcher<T> {
   private final RowEncoder<T> encoder;
+  private final ShardRouter shards;
   private final PartitionKey<T> partitionKey;
   private final BlockAssembler assembler;
   private final boolean validated;
@@ -26,10 +28,12 @@ final class RowBatcher<T> {
    */
   RowBatcher(
       RowEncoder<T> encoder,
+      ShardRouter shards,
       PartitionKey<T> partitionKey,
       BlockAssembler assembler,
       boolean validated) {
     this.encoder = encoder;
+    this.shards = shards;
     this.partitionKey = partitionKey;
     this.assembler = assembler;
     this.validated = validated;
@@ -47,7 +51,7 @@ final class RowBatcher<T> {
     try {
       row = encoder.encode(value);
       if (row.size() > assembler.maxRowBytes()) {
-        throw new InvalidRowException(row.size(), assembler.maxRowBytes(), value);
+        throw new InvalidRowException(row.size(), assembler.maxRowBytes(), encoder.describe(value));
       }
     } catch (InvalidRowException e) {
       if (validated) {
@@ -59,21 +63,24 @@ final class RowBatcher<T> {
       }
       throw e;
     }
-    return assembler.add(partitionKey.of(value), row.array(), row.size());
+    return sealed(
+        assembler.add(shards.shardOf(encoder), partitionKey.of(value), row.array(), row.size()));
   }
 
   /** Seals all open blocks. */
   List<SealedBlock> sealAll() {
-    return assembler.sealAll();
+    return sealed(assembler.sealAll());
+  }
+
+  private List<SealedBlock> sealed(List<SealedBlock> blocks) {
+    if (!blocks.isEmpty()) {
+      shards.blocksSealed();
+    }
+    return blocks;
   }
 
   /** Whether all rows are in sealed blocks. */
   boolean isEmpty() {
     return assembler.isEmpty();
-  }
-
-  /** The compressed size of the open blocks. */
-  long openBytes() {
-    return assembler.openCompressedBytes();
   }
 }

@@ -7,23 +7,28 @@ import dev.hookline.sink.clickhouse.RowValidator;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
+import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
-import dev.hookline.sink.clickhouse.internal.client.TimeSource;
+import dev.hookline.sink.clickhouse.internal.commit.JobCheckpoints;
 import dev.hookline.sink.clickhouse.internal.commit.UncommittedBlocks;
+import dev.hookline.sink.clickhouse.internal.files.BlockFileWriter;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import dev.hookline.sink.clickhouse.internal.row.RowValidation;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
-import org.apache.flink.api.connector.sink2.CommittingSinkWriter;
 import org.apache.flink.api.connector.sink2.SinkWriter;
+import org.apache.flink.api.connector.sink2.StatefulSinkWriter;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
+import org.apache.flink.core.fs.Path;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
 import org.apache.flink.util.OutputTag;
 
@@ -49,7 +54,7 @@ public record WriterFactory<T>(
   public SinkWriter<T> createInsertingWriter(WriterInitContext context) throws IOException {
     InsertMetrics inserts = new InsertMetrics(context.metricGroup());
     context.metricGroup().setCurrentSendTimeGauge(inserts::lastLatencyMillis);
-    CheckedConnection connection = connectAndCheck();
+    ShardConnections connection = connectAndCheck();
     return new InsertingWriter<>(
         rowBatcher(connection),
         connection.inserter(inserts),
@@ -62,25 +67,57 @@ public record WriterFactory<T>(
    * Creates the exactly-once writer, which seals blocks for the committer.
    *
    * @param sinkId distinguishes the sinks of a job
+   * @param fileOwners the restored state; empty for a new subtask
    * @throws IOException if the check fails
    */
-  public CommittingSinkWriter<T, SealedBlock> createSealingWriter(
-      UUID sinkId, boolean hasCheckpoints, WriterInitContext context) throws IOException {
-    CheckedConnection connection = connectAndCheck();
+  public StatefulSinkWriter<T, String> createSealingWriter(
+      UUID sinkId, JobCheckpoints checkpoints, List<String> fileOwners, WriterInitContext context)
+      throws IOException {
+    ShardConnections connection = connectAndCheck();
     connection.close();
-    WriterMetrics metrics = writerMetrics(context);
+    List<String> owners = fileOwners.isEmpty() ? List.of(newFileOwner(context)) : fileOwners;
+    Optional<BlockFileWriter> files = fileWriter(checkpoints, owners, context);
     UncommittedBlocks uncommitted =
         UncommittedBlocks.ofWriter(UncommittedBlocks.Key.of(sinkId, context));
     WriterMetrics.register(uncommitted, context.metricGroup());
-    return new SealingWriter<>(
-        rowBatcher(connection),
-        uncommitted,
-        new Throttle(
-            settings.maxUncommittedBytes(),
-            hasCheckpoints,
-            TimeSource.SYSTEM,
-            metrics::backPressure),
-        metrics);
+    BlockBuffer buffer =
+        new BlockBuffer(
+            settings, checkpoints.interval(), uncommitted, files, writerMetrics(context));
+    return new SealingWriter<>(rowBatcher(connection), buffer, owners.get(0));
+  }
+
+  /** The id is not random, so that it survives a failure before the next checkpoint. */
+  private static String newFileOwner(WriterInitContext context) {
+    String subtask =
+        "%s %s %s %s"
+            .formatted(
+                context.getJobInfo().getJobId(),
+                context.metricGroup().getAllVariables().get("<operator_id>"),
+                context.getTaskInfo().getIndexOfThisSubtask(),
+                context.getRestoredCheckpointId().orElse(0));
+    return UUID.nameUUIDFromBytes(subtask.getBytes(StandardCharsets.UTF_8)).toString();
+  }
+
+  private Optional<BlockFileWriter> fileWriter(
+      JobCheckpoints checkpoints, List<String> owners, WriterInitContext context)
+      throws IOException {
+    Optional<Path> root = checkpoints.blockFiles(settings);
+    if (root.isEmpty()) {
+      return Optional.empty();
+    }
+    OptionalLong restored =
+        checkpoints.interval().isZero()
+            ? context.getRestoredCheckpointId()
+            : OptionalLong.of(context.getRestoredCheckpointId().orElse(0));
+    boolean deletesExpired = context.getTaskInfo().getIndexOfThisSubtask() == 0;
+    try {
+      return Optional.of(new BlockFileWriter(root.get(), owners, restored, deletesExpired));
+    } catch (IOException | RuntimeException e) {
+      throw new IOException(
+          root.get()
+              + " cannot be used for block files: check blocksDirectory or execution.checkpointing.dir",
+          e);
+    }
   }
 
   /**
@@ -109,7 +146,7 @@ public record WriterFactory<T>(
     return new WriterMetrics(context.metricGroup());
   }
 
-  private RowBatcher<T> rowBatcher(CheckedConnection connection) {
+  private RowBatcher<T> rowBatcher(ShardConnections connection) {
     TableSchema declared = settings.target().schema();
     byte[] header = BlockHeader.of(connection.storedSchema());
     // A row that a validator accepts must fit, even if the table's types make the header longer.
@@ -118,6 +155,7 @@ public record WriterFactory<T>(
     // The batcher asks for a value's key right after it has encoded the value.
     return new RowBatcher<>(
         encoder,
+        connection.router(),
         partitionKey != null ? partitionKey : value -> connection.derivedKey().of(encoder),
         new BlockAssembler(
             header, settings.blocks().plusBytes(extra), BlockToken.source(), Clock.systemUTC()),
@@ -125,9 +163,9 @@ public record WriterFactory<T>(
   }
 
   /** Connects and checks the table. Flink's {@code createWriter} cannot throw an interrupt. */
-  private CheckedConnection connectAndCheck() throws IOException {
+  private ShardConnections connectAndCheck() throws IOException {
     try {
-      return CheckedConnection.open(settings, /* unverifiedBeforeMillis= */ 0);
+      return ShardConnections.open(settings, /* unverifiedBeforeMillis= */ 0);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the task was cancelled while it checked the table", e);

@@ -22,6 +22,7 @@ final class WriterMetrics {
   /** Registers size and age of the uncommitted blocks. */
   static void register(UncommittedBlocks uncommitted, SinkWriterMetricGroup group) {
     group.gauge("uncommittedBytes", uncommitted::bytes);
+    group.gauge("blockFilesBytes", uncommitted::fileBytes);
     group.gauge(
         "oldestUncommittedBlockAgeMs",
         () -> {

@@ -52,7 +52,8 @@ class BlockAssemblerTest {
     List<SealedBlock> sealed = new ArrayList<>();
     Map<Integer, Integer> pending = new HashMap<>();
     for (int row = 0; row < partitions.size(); row++) {
-      sealed.addAll(assembler.add(partitions.get(row), row(row, partitions.get(row)), ROW));
+      sealed.addAll(
+          assembler.add(Shard.ONLY, partitions.get(row), row(row, partitions.get(row)), ROW));
       pending.merge(partitions.get(row), 1, Integer::sum);
     }
     sealed.addAll(assembler.sealAll());
@@ -75,11 +76,11 @@ class BlockAssemblerTest {
   @Example
   void sealsTheLargestBlockWhenTooManyPartitionsAreOpen() {
     BlockAssembler assembler = assembler(new BlockLimits(100, 8000, 2, 16_000));
-    assembler.add("small", row(1, 1), ROW);
-    assembler.add("large", row(2, 2), ROW);
-    assembler.add("large", row(3, 2), ROW);
+    assembler.add(Shard.ONLY, "small", row(1, 1), ROW);
+    assembler.add(Shard.ONLY, "large", row(2, 2), ROW);
+    assembler.add(Shard.ONLY, "large", row(3, 2), ROW);
 
-    List<SealedBlock> sealed = assembler.add("third", row(4, 3), ROW);
+    List<SealedBlock> sealed = assembler.add(Shard.ONLY, "third", row(4, 3), ROW);
 
     assertThat(sealed).hasSize(1);
     assertThat(rowsOf(sealed.get(0))).containsExactly(2, 3);
@@ -89,17 +90,17 @@ class BlockAssemblerTest {
   void rejectsARowThatIsLargerThanABlock() {
     BlockAssembler assembler = assembler(new BlockLimits(100, 1024, 2, 1024));
 
-    assertThatThrownBy(() -> assembler.add("p", new byte[1024], 1024))
+    assertThatThrownBy(() -> assembler.add(Shard.ONLY, "p", new byte[1024], 1024))
         .hasMessageContaining("1024 bytes does not fit into a block");
     assertThat(assembler.isEmpty()).isTrue();
     int longest = assembler.maxRowBytes();
-    assertThat(assembler.add("p", new byte[longest], longest)).isEmpty();
+    assertThat(assembler.add(Shard.ONLY, "p", new byte[longest], longest)).isEmpty();
   }
 
   @Example
   void endsEveryRowWithTheTokenOfItsBlock() {
     BlockAssembler assembler = assembler(BlockLimits.DEFAULT);
-    assembler.add("p", row(1, 1), ROW);
+    assembler.add(Shard.ONLY, "p", row(1, 1), ROW);
 
     SealedBlock block = assembler.sealAll().get(0);
 
@@ -150,7 +151,7 @@ class BlockAssemblerTest {
     for (int i = 0; i < 10_000; i++) {
       int month = random.nextInt(months);
       seen.add(month);
-      assertThat(assembler.add(month, row, row.length)).isEmpty();
+      assertThat(assembler.add(Shard.ONLY, month, row, row.length)).isEmpty();
       assertThat(assembler.bufferBytes()).isLessThanOrEqualTo(BlockAssembler.MAX_BUFFER_BYTES);
     }
 
@@ -168,7 +169,7 @@ class BlockAssemblerTest {
     List<SealedBlock> sealed = new ArrayList<>();
     for (int i = 0; i < 5000; i++) {
       random.nextBytes(noise);
-      sealed.addAll(assembler.add(random.nextInt(1500), noise, noise.length));
+      sealed.addAll(assembler.add(Shard.ONLY, random.nextInt(1500), noise, noise.length));
       assertThat(assembler.openCompressedBytes())
           .isLessThanOrEqualTo(BlockLimits.DEFAULT.maxOpenBytes());
     }
@@ -185,7 +186,7 @@ class BlockAssemblerTest {
     int max = BlockLimits.DEFAULT.maxOpenPartitions();
     int sealed = 0;
     for (int partition = 0; partition < max + 100; partition++) {
-      sealed += assembler.add(partition, new byte[10], 10).size();
+      sealed += assembler.add(Shard.ONLY, partition, new byte[10], 10).size();
     }
 
     assertThat(sealed).isEqualTo(100);
@@ -204,8 +205,8 @@ class BlockAssemblerTest {
     new Random(1).nextBytes(noise);
     List<SealedBlock> blocks = new ArrayList<>();
     for (int i = 0; i < 16; i++) {
-      blocks.addAll(large.add("noise", noise, noise.length));
-      blocks.addAll(large.add("zeros", new byte[noise.length], noise.length));
+      blocks.addAll(large.add(Shard.ONLY, "noise", noise, noise.length));
+      blocks.addAll(large.add(Shard.ONLY, "zeros", new byte[noise.length], noise.length));
     }
     blocks.addAll(large.sealAll());
     assertThat(blocks).extracting(SealedBlock::rows).containsExactly(8, 8, 16);

@@ -33,7 +33,7 @@ public final class TestBlocks {
     List<SealedBlock> sealed = new ArrayList<>();
     for (T value : values) {
       RowBuffer row = encoder.encode(value);
-      sealed.addAll(assembler.add("", row.array(), row.size()));
+      sealed.addAll(assembler.add(Shard.ONLY, "", row.array(), row.size()));
     }
     sealed.addAll(assembler.sealAll());
     assertThat(sealed).as("blocks").hasSize(1);

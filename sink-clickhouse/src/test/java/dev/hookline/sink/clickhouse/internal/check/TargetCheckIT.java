@@ -98,12 +98,12 @@ class TargetCheckIT {
   }
 
   @Test
-  void rejectsAColumnOfAnotherType() {
-    create("id String, at DateTime64(6, 'UTC'), ingest_block UUID", "", 5);
+  void rejectsAColumnOfANarrowerType() {
+    create("id String, at DateTime64(1, 'UTC'), ingest_block UUID", "", 5);
 
     assertThat(fixed(SCHEMA, ""))
         .isEqualTo(
-            "column 'at' is DateTime64(6, 'UTC') and the sink writes DateTime64(3, 'UTC'): change"
+            "column 'at' is DateTime64(1, 'UTC') and the sink writes DateTime64(3, 'UTC'): change"
                 + " the sink's schema, or ALTER TABLE "
                 + name()
                 + " MODIFY COLUMN `at` DateTime64(3, 'UTC')");
@@ -347,7 +347,7 @@ class TargetCheckIT {
 
   private static ConnectionSettings connection(String user, String password, int port) {
     return new ConnectionSettings(
-        URI.create("http://127.0.0.1:" + port),
+        List.of(URI.create("http://127.0.0.1:" + port)),
         user,
         new HiddenPassword(password),
         Duration.ofMinutes(2),

@@ -6,6 +6,7 @@ import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
@@ -76,6 +77,6 @@ class RejectedBlockStoreTest {
   }
 
   private static SealedBlock block() {
-    return new SealedBlock(TOKENS.get(), 0, 1, 1, new byte[32], new byte[] {7});
+    return new SealedBlock(TOKENS.get(), Shard.ONLY, 0, 1, 1, new byte[32], new byte[] {7});
   }
 }

@@ -10,6 +10,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
@@ -191,7 +192,8 @@ class ServerConnectionTest {
   @Test
   void abortsARequestThatTheServerDoesNotRead() throws Exception {
     SealedBlock large =
-        new SealedBlock(BlockToken.source().get(), 0, 1, 1, new byte[32], new byte[14_000_000]);
+        new SealedBlock(
+            BlockToken.source().get(), Shard.ONLY, 0, 1, 1, new byte[32], new byte[14_000_000]);
     Duration timeout = Duration.ofMillis(400);
     connection = connection(timeout);
     server.readNothing();
@@ -255,11 +257,11 @@ class ServerConnectionTest {
 
   @Test
   void failsFastWhenTheServerRejectsTheData() {
-    server.then(StubServer.failure(400, 117));
+    server.then(StubServer.failure(400, 27));
 
     assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), TimeSource.SYSTEM).insert(block))
         .isInstanceOf(BlockNotWrittenException.class)
-        .hasMessageContaining("DATA_REJECTED, code 117")
+        .hasMessageContaining("DATA_REJECTED, code 27")
         .hasMessageContaining("What to do: fix the table, its views");
     assertThat(server.requests()).hasSize(1);
   }
@@ -321,7 +323,7 @@ class ServerConnectionTest {
 
   private ConnectionSettings settings(Duration requestTimeout) {
     return new ConnectionSettings(
-        URI.create(server.endpoint()),
+        List.of(URI.create(server.endpoint())),
         "writer",
         new HiddenPassword("sesame"),
         requestTimeout,
@@ -339,7 +341,7 @@ class ServerConnectionTest {
     List<SealedBlock> sealed = new ArrayList<>();
     for (int i = 0; i < rows; i++) {
       random.nextBytes(row);
-      sealed.addAll(assembler.add("", row, row.length));
+      sealed.addAll(assembler.add(Shard.ONLY, "", row, row.length));
     }
     sealed.addAll(assembler.sealAll());
     assertThat(sealed).hasSize(1);

@@ -110,7 +110,7 @@ class TlsIT {
   private static ServerConnection connection(String caCertificate, int port) {
     return new ServerConnection(
         new ConnectionSettings(
-            URI.create("https://127.0.0.1:" + port),
+            List.of(URI.create("https://127.0.0.1:" + port)),
             EmbeddedClickHouse.WRITER,
             new HiddenPassword(STACK.clickHouse().writerPassword()),
             Duration.ofMinutes(2),

@@ -9,6 +9,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,7 @@ class VerifyingInserterTest {
     SealedBlock sealedTomorrow =
         new SealedBlock(
             block.token(),
+            block.shard(),
             now + 86_400_000,
             3,
             block.rawBytes(),
@@ -150,14 +152,12 @@ class VerifyingInserterTest {
   @ParameterizedTest
   @CsvSource({
     "running, false",
-    "restored merged, false",
-    "replicated quorum restarted, false",
+    "replicated quorum, true",
     "plain, true",
-    "restarted merged, true",
-    "error merged, true",
+    "restarted, true",
+    "error, true",
     "restored, true",
-    "restored merged versioned, true",
-    "replicated merged, true"
+    "replicated, true"
   })
   void missingRowsGetANewTokenInAnyDoubt(String facts, boolean getsNewToken) throws Exception {
     table.facts = facts;
@@ -165,7 +165,8 @@ class VerifyingInserterTest {
         facts.contains("error")
             ? new Failed(FailureKind.RETRYABLE, 243, new IOException("no space"))
             : NO_RESPONSE);
-    table.rows.addAll(List.of(0L, 0L));
+    // A replica is searched again after it has been synced.
+    table.rows.addAll(Collections.nCopies(facts.contains("replicated") ? 4 : 2, 0L));
     VerifyingInserter inserter =
         new VerifyingInserter(
             table,
@@ -200,15 +201,12 @@ class VerifyingInserterTest {
     }
 
     @Override
-    public boolean hasMerged() {
-      return facts.contains("merged");
-    }
+    public void syncReplica() {}
 
     @Override
     public TableState stateSince(SealedBlock block) {
       return new TableState(
           facts.contains("plain"),
-          facts.contains("versioned"),
           facts.contains("replicated"),
           facts.contains("quorum"),
           facts.contains("restarted"));

@@ -7,7 +7,9 @@ import dev.hookline.sink.clickhouse.BlockNotWrittenException;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.FakeTimeSource;
@@ -17,6 +19,7 @@ import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.StubServer;
 import dev.hookline.sink.clickhouse.internal.client.TimeSource;
+import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
@@ -26,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.apache.flink.api.common.JobID;
@@ -39,11 +43,13 @@ class BlockCommitterTest {
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
 
+  private static final BlockFileReader NO_FILES = new BlockFileReader(Optional.empty());
+
   private final StubServer server = new StubServer();
   private final ServerConnection connection =
       new ServerConnection(
           new ConnectionSettings(
-              URI.create(server.endpoint()),
+              List.of(URI.create(server.endpoint())),
               "user",
               new HiddenPassword(""),
               Duration.ofMinutes(2),
@@ -172,7 +178,7 @@ class BlockCommitterTest {
             },
             2);
 
-    new BlockCommitter(unused, metrics.inserts(), uncommitted, 0).commit(List.of());
+    new BlockCommitter(unused, NO_FILES, metrics.inserts(), uncommitted, 0).commit(List.of());
   }
 
   private BlockCommitter committer(long restoredAt) {
@@ -191,15 +197,19 @@ class BlockCommitterTest {
             new RejectedBlockStore("", TARGET),
             metrics.inserts());
     return new BlockCommitter(
-        new ParallelInserter(() -> inserter, 1), metrics.inserts(), uncommitted, restoredAt);
+        new ParallelInserter(() -> inserter, 1),
+        NO_FILES,
+        metrics.inserts(),
+        uncommitted,
+        restoredAt);
   }
 
   private static SealedBlock block(long sealedAt) {
-    return new SealedBlock(TOKENS.get(), sealedAt, 1, 1, new byte[32], new byte[] {7});
+    return new SealedBlock(TOKENS.get(), Shard.ONLY, sealedAt, 1, 1, new byte[32], new byte[] {7});
   }
 
-  private static List<CommitRequest<SealedBlock>> requests(SealedBlock... blocks) {
-    List<CommitRequest<SealedBlock>> requests = new ArrayList<>();
+  private static List<CommitRequest<PendingBlock>> requests(SealedBlock... blocks) {
+    List<CommitRequest<PendingBlock>> requests = new ArrayList<>();
     for (SealedBlock block : blocks) {
       requests.add(new BlockRequest(block));
     }
@@ -207,7 +217,7 @@ class BlockCommitterTest {
   }
 
   /** A request whose other methods must not be called. */
-  private record BlockRequest(SealedBlock block) implements CommitRequest<SealedBlock> {
+  private record BlockRequest(SealedBlock block) implements CommitRequest<PendingBlock> {
     @Override
     public SealedBlock getCommittable() {
       return block;
@@ -234,7 +244,7 @@ class BlockCommitterTest {
     }
 
     @Override
-    public void updateAndRetryLater(SealedBlock committable) {
+    public void updateAndRetryLater(PendingBlock committable) {
       throw new AssertionError("a block never changes");
     }
 

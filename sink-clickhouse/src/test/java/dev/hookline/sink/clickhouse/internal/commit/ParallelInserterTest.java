@@ -7,7 +7,9 @@ import dev.hookline.sink.clickhouse.BlockNotWrittenException;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
+import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
@@ -16,12 +18,14 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.RecordedMetrics;
 import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
+import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -38,10 +42,11 @@ class ParallelInserterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
+  private static final BlockFileReader NO_FILES = new BlockFileReader(Optional.empty());
   private static final long TIMEOUT_SECONDS = 300;
 
   private final List<SealedBlock> attempted = new CopyOnWriteArrayList<>();
-  private final List<SealedBlock> written = new CopyOnWriteArrayList<>();
+  private final List<PendingBlock> written = new CopyOnWriteArrayList<>();
   private final List<ParallelInserter> opened = new ArrayList<>();
 
   @AfterEach
@@ -52,7 +57,7 @@ class ParallelInserterTest {
   @Test
   void insertsTwoBlocksAtTheSameTimeAndEachOnce() throws Exception {
     CyclicBarrier bothInFlight = new CyclicBarrier(2);
-    List<SealedBlock> blocks = blocks(10);
+    List<PendingBlock> blocks = blocks(10);
 
     inserter(
             2,
@@ -61,7 +66,7 @@ class ParallelInserterTest {
               awaitBarrier(bothInFlight);
               return new Written();
             })
-        .insert(blocks, written::add);
+        .insert(blocks, NO_FILES, written::add);
 
     assertThat(written).containsExactlyInAnyOrderElementsOf(blocks);
     assertThat(attempted).hasSize(10);
@@ -69,16 +74,16 @@ class ParallelInserterTest {
 
   @Test
   void oneConnectionKeepsTheOrderOfBlocks() throws Exception {
-    List<SealedBlock> blocks = blocks(10);
+    List<PendingBlock> blocks = blocks(10);
 
-    inserter(1, block -> new Written()).insert(blocks, written::add);
+    inserter(1, block -> new Written()).insert(blocks, NO_FILES, written::add);
 
     assertThat(written).containsExactlyElementsOf(blocks);
   }
 
   @Test
   void aRejectedBlockStopsTheOthers() {
-    List<SealedBlock> blocks = blocks(50);
+    List<PendingBlock> blocks = blocks(50);
     AtomicReference<Thread> rejectingThread = new AtomicReference<>();
 
     assertThatThrownBy(
@@ -95,7 +100,7 @@ class ParallelInserterTest {
                           awaitIdle(rejectingThread);
                           return new Written();
                         })
-                    .insert(blocks, written::add))
+                    .insert(blocks, NO_FILES, written::add))
         .isInstanceOf(BlockNotWrittenException.class)
         .hasMessageContaining(blocks.get(0).token().toString());
     assertThat(written).as("the block that was being inserted").containsExactly(blocks.get(1));
@@ -121,7 +126,7 @@ class ParallelInserterTest {
     Thread task =
         new Thread(
             () -> {
-              assertThatThrownBy(() -> inserter.insert(blocks(4), written::add))
+              assertThatThrownBy(() -> inserter.insert(blocks(4), NO_FILES, written::add))
                   .isInstanceOf(InterruptedException.class);
               left.countDown();
             });
@@ -154,10 +159,10 @@ class ParallelInserterTest {
         new RecordedMetrics().inserts());
   }
 
-  private static List<SealedBlock> blocks(int count) {
-    List<SealedBlock> blocks = new ArrayList<>();
+  private static List<PendingBlock> blocks(int count) {
+    List<PendingBlock> blocks = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      blocks.add(new SealedBlock(TOKENS.get(), 0, 1, 1, new byte[32], new byte[] {7}));
+      blocks.add(new SealedBlock(TOKENS.get(), Shard.ONLY, 0, 1, 1, new byte[32], new byte[] {7}));
     }
     return blocks;
   }

@@ -1,10 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
+import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.flink.api.common.JobID;
 import org.junit.jupiter.api.Test;
@@ -38,6 +43,28 @@ class UncommittedBlocksTest {
     assertThat(writer.oldestSealedAtMillis()).isEmpty();
     writer.release();
     committer.release();
+  }
+
+  @Test
+  void aWriterWaitsOnlyForARunningCommitOfTheGivenAge() throws Exception {
+    UncommittedBlocks shared = UncommittedBlocks.ofCommitter(key);
+    shared.awaitCommitOlderThan(Duration.ZERO);
+    shared.commitStarted();
+    shared.awaitCommitOlderThan(Duration.ofHours(1));
+
+    FutureTask<Void> waiting =
+        new FutureTask<>(
+            () -> {
+              shared.awaitCommitOlderThan(Duration.ZERO);
+              return null;
+            });
+    Thread writer = new Thread(waiting);
+    writer.start();
+    await().atMost(Duration.ofMinutes(2)).until(() -> writer.getState() == Thread.State.WAITING);
+    shared.commitEnded();
+
+    waiting.get(2, TimeUnit.MINUTES);
+    shared.release();
   }
 
   @Test
@@ -110,6 +137,7 @@ class UncommittedBlocksTest {
   }
 
   private static SealedBlock block(int bytes, long sealedAt) {
-    return new SealedBlock(TOKENS.get(), sealedAt, 1, bytes, new byte[32], new byte[bytes]);
+    return new SealedBlock(
+        TOKENS.get(), Shard.ONLY, sealedAt, 1, bytes, new byte[32], new byte[bytes]);
   }
 }

@@ -12,6 +12,7 @@ import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
@@ -345,7 +346,7 @@ abstract class EveryTypeContract {
             Clock.systemUTC());
     for (int n = 0; n < rows.size(); n++) {
       RowBuffer row = encoder.encode(n);
-      assertThat(assembler.add("", row.array(), row.size())).isEmpty();
+      assertThat(assembler.add(Shard.ONLY, "", row.array(), row.size())).isEmpty();
     }
     SealedBlock block = assembler.sealAll().get(0);
     try (ServerConnection connection = server.connection(target)) {

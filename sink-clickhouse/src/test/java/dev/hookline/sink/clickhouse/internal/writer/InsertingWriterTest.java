@@ -11,6 +11,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
@@ -202,6 +203,7 @@ class InsertingWriterTest {
         new InsertingWriter<>(
             new RowBatcher<>(
                 new RowEncoder<>(text, (value, row) -> row.string("s", value)),
+                row -> Shard.ONLY,
                 value -> "",
                 new BlockAssembler(
                     BlockHeader.of(text), LIMITS, BlockToken.source(), Clock.systemUTC()),
@@ -254,6 +256,7 @@ class InsertingWriterTest {
     return new InsertingWriter<>(
         new RowBatcher<>(
             new RowEncoder<>(SCHEMA, (value, row) -> row.integer("n", value)),
+            row -> Shard.ONLY,
             value -> "",
             new BlockAssembler(
                 BlockHeader.of(SCHEMA), LIMITS, BlockToken.source(), Clock.systemUTC()),

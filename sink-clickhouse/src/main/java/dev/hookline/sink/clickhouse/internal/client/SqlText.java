@@ -1,10 +1,11 @@
-package dev.hookline.sink.clickhouse.internal.check;
+package dev.hookline.sink.clickhouse.internal.client;
 
 /** Quotes SQL literals and identifiers. */
 public final class SqlText {
   private SqlText() {}
 
-  static String literal(String text) {
+  /** Quotes a string. */
+  public static String literal(String text) {
     return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
   }
 

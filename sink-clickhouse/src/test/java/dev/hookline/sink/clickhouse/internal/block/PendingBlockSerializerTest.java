@@ -7,32 +7,48 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.UUID;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Positive;
 
-class SealedBlockSerializerTest {
+class PendingBlockSerializerTest {
   private static final UUID TOKEN = UUID.fromString("018bcfe5-6800-7abc-8def-0123456789ab");
 
-  private final SealedBlockSerializer serializer = new SealedBlockSerializer();
+  private final PendingBlockSerializer serializer = new PendingBlockSerializer();
 
   /** Blocks from every earlier release must stay readable, so these bytes never change. */
   @Example
-  void readsAndWritesTheGoldenBytesOfVersion1() throws IOException {
+  void readsTheGoldenBytesOfVersion1() throws IOException {
     SealedBlock block =
         SealedBlock.seal(
             new BlockToken(TOKEN),
+            Shard.ONLY,
             1_700_000_000_123L,
             3,
             4096,
             "bytes of a frame".getBytes(StandardCharsets.UTF_8));
     byte[] golden = golden();
 
-    assertThat(serializer.getVersion()).isEqualTo(1);
-    assertThat(serializer.serialize(block)).isEqualTo(golden);
     assertThat(serializer.deserialize(1, golden)).isEqualTo(block);
+  }
+
+  @Example
+  void readsAndWritesTheGoldenBytesOfABlockFile() throws IOException {
+    byte[] frame = {1, 2, 3};
+    SealedBlock block =
+        SealedBlock.seal(new BlockToken(TOKEN), new Shard(1, 2, "b"), 5, 6, 7, frame);
+    byte[] golden =
+        HexFormat.of()
+            .parseHex(
+                "018bcfe568007abc8def0123456789ab00000000000000050000000600000007"
+                    + "039058c6f2c0cb492c533b0a4d14ef77cc0f78abccced5287d84a1a2011cfb81"
+                    + "00000003000000010000000200016200022f66");
+
+    assertThat(serializer.serialize(BlockFile.of(block, "/f"))).isEqualTo(golden);
+    assertThat(((BlockFile) serializer.deserialize(2, golden)).withFrame(frame)).isEqualTo(block);
   }
 
   @Property(seed = "1", tries = 100)
@@ -40,9 +56,15 @@ class SealedBlockSerializerTest {
       @ForAll long sealedAt, @ForAll @Positive int rows, @ForAll int rawBytes, @ForAll byte[] frame)
       throws IOException {
     SealedBlock block =
-        SealedBlock.seal(BlockToken.source().get(), sealedAt, rows, rawBytes, frame);
+        SealedBlock.seal(
+            BlockToken.source().get(),
+            new Shard(1, 2, "http://b:1"),
+            sealedAt,
+            rows,
+            rawBytes,
+            frame);
 
-    SealedBlock copy = serializer.deserialize(1, serializer.serialize(block));
+    SealedBlock copy = (SealedBlock) serializer.deserialize(2, serializer.serialize(block));
 
     assertThat(copy).isEqualTo(block);
     assertThat(copy.contentHash()).isEqualTo(block.contentHash());
@@ -74,9 +96,9 @@ class SealedBlockSerializerTest {
   void rejectsAnUnknownVersionAndNamesTheFix() throws IOException {
     byte[] golden = golden();
 
-    assertThatThrownBy(() -> serializer.deserialize(2, golden))
+    assertThatThrownBy(() -> serializer.deserialize(3, golden))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("version 2")
+        .hasMessageContaining("version 3")
         .hasMessageContaining("restore with the release that wrote the state");
   }
 
@@ -93,7 +115,7 @@ class SealedBlockSerializerTest {
 
   private static byte[] golden() throws IOException {
     try (InputStream in =
-        SealedBlockSerializerTest.class.getResourceAsStream("/golden/sealed-block-v1.bin")) {
+        PendingBlockSerializerTest.class.getResourceAsStream("/golden/sealed-block-v1.bin")) {
       assertThat(in).as("golden/sealed-block-v1.bin").isNotNull();
       return in.readAllBytes();
     }

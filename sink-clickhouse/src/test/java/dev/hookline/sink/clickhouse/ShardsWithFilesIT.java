@@ -4,10 +4,12 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Every crash point again. For these classes, {@link ServerAndProxy} makes plain MergeTree tables.
+ * Every crash point again. For these classes, {@link ServerAndProxy} makes plain MergeTree tables
+ * on two shards, whose sinks keep every block in a file. The faults hit the first shard.
  */
 @Tag("bulk")
-class PlainMergeTreeIT {
+class ShardsWithFilesIT {
+
   @Nested
   class Tasks extends ExactlyOnceIT {}
 

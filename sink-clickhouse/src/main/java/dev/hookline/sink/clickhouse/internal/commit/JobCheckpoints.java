@@ -1,0 +1,42 @@
+package dev.hookline.sink.clickhouse.internal.commit;
+
+import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.flink.configuration.CheckpointingOptions;
+import org.apache.flink.core.fs.Path;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+
+/**
+ * The job's settings for checkpoints. They are read while Flink builds the job graph, because the
+ * context of a writer does not have them.
+ *
+ * @param interval zero if the job takes no checkpoints
+ * @param directory empty if it is not set
+ */
+public record JobCheckpoints(Duration interval, String directory) implements Serializable {
+
+  /** For a sink that runs without its pre-commit topology. */
+  public static final JobCheckpoints UNKNOWN = new JobCheckpoints(Duration.ofMinutes(1), "");
+
+  /** Reads the settings of a job. */
+  public static JobCheckpoints of(StreamExecutionEnvironment env) {
+    long millis = JobValidator.hasCheckpoints(env) ? env.getCheckpointInterval() : 0;
+    return new JobCheckpoints(
+        Duration.ofMillis(millis),
+        env.getConfiguration().getOptional(CheckpointingOptions.CHECKPOINTS_DIRECTORY).orElse(""));
+  }
+
+  /** Returns the directory for a sink's block files; empty if neither sink nor job has one. */
+  public Optional<Path> blockFiles(SinkSettings sink) {
+    if (sink.blocksDirectory().isEmpty() && directory.isEmpty()) {
+      return Optional.empty();
+    }
+    Path parent =
+        sink.blocksDirectory().isEmpty()
+            ? new Path(directory, "clickhouse-blocks")
+            : new Path(sink.blocksDirectory());
+    return Optional.of(new Path(parent, sink.target().toString()));
+  }
+}

@@ -1,0 +1,140 @@
+package dev.hookline.sink.clickhouse.internal.files;
+
+import dev.hookline.sink.clickhouse.internal.block.BlockFile;
+import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.flink.core.fs.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the block files of one writer, and deletes those that earlier attempts have abandoned.
+ *
+ * <p>Each file has an owner: an id that a writer keeps in its state, and so passes on to the writer
+ * that is restored from it. The files that an owner wrote after the restored checkpoint are
+ * abandoned, because the job reads their rows again.
+ *
+ * <p>Not thread-safe.
+ */
+public final class BlockFileWriter implements AutoCloseable {
+
+  /** How long a marker waits for a restore, and the files of a failed batch job for an operator. */
+  private static final Duration RETENTION = Duration.ofDays(90);
+
+  private static final Logger LOG = LoggerFactory.getLogger(BlockFileWriter.class);
+
+  /**
+   * An attempt's directory is named after its owner, its start in epoch millis, and a random id.
+   */
+  private static final Pattern ATTEMPT = Pattern.compile("[0-9a-f-]{36}_(\\d+)_[0-9a-f]+");
+
+  private final AttemptDirectory directory;
+  private final long restoredCheckpoint;
+  private final List<AttemptDirectory> newestAttempts = new ArrayList<>();
+  private final List<AttemptDirectory> oldAttempts = new ArrayList<>();
+  private final long expiredBeforeMillis = System.currentTimeMillis() - RETENTION.toMillis();
+  private long lastBarrier;
+  private long started;
+  private long emitted;
+
+  /**
+   * Deletes the files that each owner has abandoned, except those of its newest attempt.
+   *
+   * @param root the directory of the sink's table
+   * @param owners at least one; the writer continues as the first
+   * @param restoredCheckpoint for a start without state 0, or empty if the job takes no checkpoints
+   * @param deletesExpired true for one subtask of the sink
+   */
+  public BlockFileWriter(
+      Path root, List<String> owners, OptionalLong restoredCheckpoint, boolean deletesExpired)
+      throws IOException {
+    this.restoredCheckpoint = restoredCheckpoint.orElse(AttemptDirectory.NO_CHECKPOINTS);
+    this.lastBarrier = this.restoredCheckpoint;
+    long random = UUID.randomUUID().getLeastSignificantBits();
+    String name = "%s_%s_%x".formatted(owners.get(0), System.currentTimeMillis(), random);
+    this.directory = new AttemptDirectory(new Path(root, name));
+    List<AttemptDirectory> attempts =
+        AttemptDirectory.list(root).stream()
+            .map(status -> new AttemptDirectory(status.getPath()))
+            .sorted(Comparator.comparing(AttemptDirectory::name).reversed())
+            .toList();
+    for (AttemptDirectory attempt : attempts) {
+      if (deletesExpired && startedBefore(attempt, expiredBeforeMillis)) {
+        oldAttempts.add(attempt);
+      }
+    }
+    for (String owner : owners) {
+      List<AttemptDirectory> newestFirst =
+          attempts.stream().filter(attempt -> attempt.name().startsWith(owner)).toList();
+      // If this task was paused while it started, the newest attempt is its successor.
+      newestFirst.stream().findFirst().ifPresent(newestAttempts::add);
+      deleteAbandoned(newestFirst.stream().skip(1).toList());
+    }
+  }
+
+  private void deleteAbandoned(List<AttemptDirectory> attempts) throws IOException {
+    for (AttemptDirectory attempt : attempts) {
+      attempt.delete(entry -> !entry.isMarker() && entry.barrier() >= restoredCheckpoint);
+    }
+  }
+
+  private static boolean startedBefore(AttemptDirectory attempt, long millis) {
+    Matcher name = ATTEMPT.matcher(attempt.name());
+    return name.matches() && Long.parseLong(name.group(1)) < millis;
+  }
+
+  /** Writes a block to a new file. */
+  public BlockFile write(SealedBlock block) throws IOException {
+    if (started == 0) {
+      LOG.info("uncommitted blocks beyond maxUncommittedBytes go to {}", directory.path());
+    }
+    try {
+      return BlockFile.of(block, directory.write(++started, lastBarrier, block.frame()).toString());
+    } catch (IOException e) {
+      throw new IOException(
+          "%s cannot be written to %s: %s. Free space there, or set blocksDirectory"
+              .formatted(block, directory.path(), e.getMessage()),
+          e);
+    }
+  }
+
+  /**
+   * Records that the committer gets the files so far, and deletes the remaining abandoned files. An
+   * attempt gets a barrier only while it is the current one, so its list cannot include a
+   * successor's directory.
+   */
+  public void emitted() throws IOException {
+    deleteAbandoned(newestAttempts);
+    for (AttemptDirectory attempt : oldAttempts) {
+      attempt.deleteOlderThan(expiredBeforeMillis);
+    }
+    newestAttempts.clear();
+    oldAttempts.clear();
+    emitted = started;
+  }
+
+  /** Records a checkpoint's barrier. */
+  public void barrier(long checkpointId) {
+    lastBarrier = checkpointId;
+  }
+
+  /** Deletes the files since the last barrier, which no checkpoint names. */
+  @Override
+  public void close() {
+    try {
+      if (started > emitted) {
+        directory.delete(entry -> entry.number() > emitted);
+      }
+    } catch (IOException e) {
+      LOG.warn("{} is left for the next attempt to clean up", directory.path(), e);
+    }
+  }
+}
