@@ -11,6 +11,7 @@ import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -51,6 +53,18 @@ public final class SinkBench extends Benchmark {
           ENGINE = MergeTree PARTITION BY toYYYYMM(payload_time) ORDER BY kafka_offset
           SETTINGS non_replicated_deduplication_window = 10000""");
 
+  private static final Sql CREATE_DISTRIBUTED =
+      Sql.of(
+          "CREATE TABLE bench_shards AS bench_events ENGINE = Distributed(two, hookline, bench_events, cityHash64(event_id))");
+
+  /** Nothing connects to these ports, because only the sink uses the cluster. */
+  private static final String CLUSTER =
+      """
+      <clickhouse><remote_servers><two>
+        <shard><replica><host>127.0.0.1</host><port>1</port></replica></shard>
+        <shard><replica><host>127.0.0.1</host><port>2</port></replica></shard>
+      </two></remote_servers></clickhouse>""";
+
   private static final Path SQL_JAR =
       ROOT.resolve("sink-clickhouse-sql/target/shaded/sink-clickhouse-sql.jar");
 
@@ -70,81 +84,127 @@ public final class SinkBench extends Benchmark {
   private long rate;
 
   private EmbeddedClickHouse server;
-  private ClickHouseClient writer;
+  private String secondShard;
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--warmup", warmup, 1);
     requireAtLeast("--seconds", seconds, 1);
-    try (EmbeddedClickHouse started =
-        EmbeddedClickHouse.startForTests(directory.data("clickhouse"))) {
+    Path home = directory.data("clickhouse");
+    Files.writeString(
+        Files.createDirectories(home.resolve("conf/config.d")).resolve("shards.xml"), CLUSTER);
+    try (EmbeddedClickHouse started = EmbeddedClickHouse.startForTests(home)) {
       server = started;
       URI url = URI.create(server.httpUrl());
       new Migrator(
               MigrationSettings.of(url, server.user(), server.password(), server.analystPassword()))
           .migrate();
-      writer = new ClickHouseClient(url, server.user(), server.password(), VariantTask.DATABASE);
       if (rate > 0) {
         run(Variant.EXACTLY_ONCE_1S, RowSize.LARGE, directory);
-        return;
+      } else {
+        compareLargeRows(directory);
+        compareSmallRows(directory);
       }
-      double client = run(Variant.CLIENT, RowSize.LARGE, directory);
-      double sql = run(Variant.SQL_1S, RowSize.LARGE, directory);
-      double dataStream = run(Variant.EXACTLY_ONCE_1S, RowSize.LARGE, directory);
-      double exactlyOnce =
-          Math.min(dataStream, run(Variant.EXACTLY_ONCE_5S, RowSize.LARGE, directory));
-      double atLeastOnce = run(Variant.AT_LEAST_ONCE, RowSize.LARGE, directory);
-      double jdbc = run(Variant.JDBC, RowSize.LARGE, directory);
-      double smallSql = run(Variant.SQL_1S, RowSize.SMALL, directory);
-      double smallDataStream = run(Variant.EXACTLY_ONCE_1S, RowSize.SMALL, directory);
-      double smallJdbc = run(Variant.JDBC, RowSize.SMALL, directory);
-      report.atLeast("the slower exactly_once / client", exactlyOnce / client, 0.7);
-      report.atLeast("at_least_once / client", atLeastOnce / client, 0.75);
-      report.atLeast("the slower exactly_once / jdbc", exactlyOnce / jdbc, 3);
-      report.atLeast("sql_1s / exactly_once_1s", sql / dataStream, 0.8);
-      report.atLeast("sql_1s / jdbc", sql / jdbc, 3);
-      report.atLeast("small_sql_1s / small_exactly_once_1s", smallSql / smallDataStream, 0.8);
-      report.atLeast("small_sql_1s / small_jdbc", smallSql / smallJdbc, 3);
     }
   }
 
-  /** Reports the figures of one variant, and returns its rows per second. */
-  private double run(Variant variant, RowSize size, DataDirectory directory)
+  private void compareLargeRows(DataDirectory directory) throws IOException, InterruptedException {
+    double client = run(Variant.CLIENT, RowSize.LARGE, directory).rowsPerSecond();
+    double sql = run(Variant.SQL_1S, RowSize.LARGE, directory).rowsPerSecond();
+    double dataStream = run(Variant.EXACTLY_ONCE_1S, RowSize.LARGE, directory).rowsPerSecond();
+    double exactlyOnce =
+        Math.min(
+            dataStream, run(Variant.EXACTLY_ONCE_5S, RowSize.LARGE, directory).rowsPerSecond());
+    double atLeastOnce = run(Variant.AT_LEAST_ONCE, RowSize.LARGE, directory).rowsPerSecond();
+    double jdbc = run(Variant.JDBC, RowSize.LARGE, directory).rowsPerSecond();
+    report.atLeast("the slower exactly_once / client", exactlyOnce / client, 0.7);
+    report.atLeast("at_least_once / client", atLeastOnce / client, 0.75);
+    report.atLeast("the slower exactly_once / jdbc", exactlyOnce / jdbc, 3);
+    report.atLeast("sql_1s / exactly_once_1s", sql / dataStream, 0.8);
+    report.atLeast("sql_1s / jdbc", sql / jdbc, 3);
+  }
+
+  private void compareSmallRows(DataDirectory directory) throws IOException, InterruptedException {
+    double sql = run(Variant.SQL_1S, RowSize.SMALL, directory).rowsPerSecond();
+    double jdbc = run(Variant.JDBC, RowSize.SMALL, directory).rowsPerSecond();
+    double everyMinute = run(Variant.EXACTLY_ONCE_60S, RowSize.SMALL, directory).rowsPerSecond();
+    VariantTask.Result everySecond = run(Variant.EXACTLY_ONCE_1S, RowSize.SMALL, directory);
+    report.atLeast("small_sql_1s / small_exactly_once_1s", sql / everySecond.rowsPerSecond(), 0.8);
+    report.atLeast("small_sql_1s / small_jdbc", sql / jdbc, 3);
+    report.atLeast(
+        "small_exactly_once_60s / small_exactly_once_1s",
+        everyMinute / everySecond.rowsPerSecond(),
+        0.8);
+
+    Path home = directory.data("second-shard");
+    Password.prepareAll(
+        new DataDirectory(home), Map.of("HOOKLINE_WRITER_PASSWORD", server.writerPassword()));
+    try (EmbeddedClickHouse second = EmbeddedClickHouse.startForTests(home)) {
+      secondShard = second.httpUrl();
+      client(secondShard, "default").execute(Sql.of("CREATE DATABASE hookline"));
+      double micros = run(Variant.TWO_SHARDS_1S, RowSize.SMALL, directory).writerMicrosPerRow();
+      report.atMost(
+          "CPU of the writer, small_two_shards_1s / small_exactly_once_1s",
+          micros / everySecond.writerMicrosPerRow(),
+          1.2);
+    }
+  }
+
+  /** Runs one variant, and reports its figures. */
+  private VariantTask.Result run(Variant variant, RowSize size, DataDirectory directory)
       throws IOException, InterruptedException {
     String label = (size == RowSize.SMALL ? "small_" : "") + variant.label();
     progress(label);
-    writer.execute(size == RowSize.SMALL ? CREATE_SMALL : CREATE_LARGE);
-    if (rate == 0) {
-      // Merges would slow down a fast variant more than a slow one.
-      writer.execute(Sql.of("SYSTEM STOP MERGES bench_events"));
-      writer.execute(ALLOW_MANY_PARTS);
+    boolean sharded = variant == Variant.TWO_SHARDS_1S;
+    List<String> urls =
+        sharded ? List.of(server.httpUrl(), secondShard) : List.of(server.httpUrl());
+    List<ClickHouseClient> shards =
+        urls.stream().map(url -> client(url, VariantTask.DATABASE)).toList();
+    for (ClickHouseClient shard : shards) {
+      shard.execute(size == RowSize.SMALL ? CREATE_SMALL : CREATE_LARGE);
+      if (rate == 0) {
+        // Merges would slow down a fast variant more than a slow one.
+        shard.execute(Sql.of("SYSTEM STOP MERGES bench_events"));
+        shard.execute(ALLOW_MANY_PARTS);
+      }
+    }
+    if (sharded) {
+      shards.get(0).execute(CREATE_DISTRIBUTED);
     }
     String files = directory.data(label).toString();
     VariantTask task =
         new VariantTask(
             variant,
             size,
-            server.httpUrl(),
+            String.join(";", urls),
             server.writerPassword(),
             server.pid(),
-            warmup,
-            seconds,
+            variant.wholeIntervals(warmup),
+            variant.wholeIntervals(seconds),
             rate,
             files);
     VariantTask.Result result = runInChildProcess(task);
-    verifyRows(variant, result.rowsWritten());
-    writer.execute(Sql.of("DROP TABLE bench_events SYNC"));
+    verifyRows(variant, result.rowsWritten(), shards);
+    shards.forEach(shard -> shard.execute(Sql.of("DROP TABLE bench_events SYNC")));
     addFigures(label + ": ", result, new GcLog(task.file("gc.log")));
     FileTree.delete(Path.of(files));
-    return result.rowsPerSecond();
+    return result;
   }
 
-  private void verifyRows(Variant variant, long rowsWritten) {
-    long rows = writer.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
-    // The offset is the row's number. A bitmap counts millions exactly, with little memory.
-    long distinct =
-        writer.one(
-            Sql.of("SELECT groupBitmap(toUInt32(kafka_offset)) FROM bench_events"), Long.class);
+  private ClickHouseClient client(String url, String database) {
+    return new ClickHouseClient(URI.create(url), server.user(), server.password(), database);
+  }
+
+  private static void verifyRows(Variant variant, long rowsWritten, List<ClickHouseClient> shards) {
+    long rows = 0;
+    long distinct = 0;
+    for (ClickHouseClient shard : shards) {
+      rows += shard.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
+      // The offset is the row's number. A bitmap counts millions exactly, with little memory.
+      distinct +=
+          shard.one(
+              Sql.of("SELECT groupBitmap(toUInt32(kafka_offset)) FROM bench_events"), Long.class);
+    }
     // The client repeats its prepared rows.
     if (rows != rowsWritten || (distinct != rows && variant != Variant.CLIENT)) {
       throw HooklineException.error(
@@ -176,7 +236,7 @@ public final class SinkBench extends Benchmark {
     List<String> command =
         List.of(
             Jvm.JAVA.toString(),
-            "-Xmx1g",
+            task.size() == RowSize.SMALL ? "-Xmx512m" : "-Xmx1g",
             "-Xlog:gc:file=" + task.file("gc.log"),
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",

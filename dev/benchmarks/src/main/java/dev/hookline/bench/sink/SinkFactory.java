@@ -28,9 +28,6 @@ final class SinkFactory {
   /** As in the job. */
   private static final int PARALLEL_INSERTS = 2;
 
-  /** The sink's default would limit the throughput with a checkpoint every 5 s. */
-  private static final long MAX_UNCOMMITTED_BYTES = 128_000_000;
-
   private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
 
   private SinkFactory() {}
@@ -41,13 +38,12 @@ final class SinkFactory {
         .user(VariantTask.USER)
         .password(task.password())
         .database(VariantTask.DATABASE)
-        .table(VariantTask.TABLE)
+        .table(task.variant() == Variant.TWO_SHARDS_1S ? "bench_shards" : VariantTask.TABLE)
         .schema(task.size().schema())
         .rowMapper(task.size()::write)
         .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
         .flushInterval(FLUSH_INTERVAL)
         .parallelInserts(PARALLEL_INSERTS)
-        .maxUncommittedBytes(MAX_UNCOMMITTED_BYTES)
         .deliveryMode(mode)
         .build();
   }
@@ -61,7 +57,6 @@ final class SinkFactory {
             .option("database-name", VariantTask.DATABASE)
             .option("table-name", VariantTask.TABLE)
             .option("sink.buffer-flush.interval", FLUSH_INTERVAL.toMillis() + " ms")
-            .option("sink.max-uncommitted-size", MAX_UNCOMMITTED_BYTES + " bytes")
             .build();
     SqlRows rows = new SqlRows(task.size());
     StreamTableEnvironment tables = StreamTableEnvironment.create(events.getExecutionEnvironment());

@@ -9,6 +9,9 @@ enum Variant {
   CLIENT(Duration.ZERO),
   EXACTLY_ONCE_1S(Duration.ofSeconds(1)),
   EXACTLY_ONCE_5S(Duration.ofSeconds(5)),
+  EXACTLY_ONCE_60S(Duration.ofSeconds(60)),
+  /** Exactly once into a Distributed table, by the hash of a string. */
+  TWO_SHARDS_1S(Duration.ofSeconds(1)),
   /** The shaded connector for Flink SQL, exactly once. */
   SQL_1S(Duration.ofSeconds(1)),
   AT_LEAST_ONCE(Duration.ofSeconds(5)),
@@ -19,6 +22,12 @@ enum Variant {
 
   Variant(Duration checkpointInterval) {
     this.checkpointInterval = checkpointInterval;
+  }
+
+  /** Rounds up to whole checkpoint intervals, because rows arrive in one burst for each. */
+  int wholeIntervals(int seconds) {
+    long interval = Math.max(1, checkpointInterval.toSeconds());
+    return (int) ((seconds + interval - 1) / interval * interval);
   }
 
   String label() {

@@ -10,6 +10,7 @@ import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.slf4j.LoggerFactory;
 
@@ -17,13 +18,17 @@ import org.slf4j.LoggerFactory;
 final class VariantMain {
 
   private final VariantTask task;
-  private final ClickHouseClient server;
+  private final List<ClickHouseClient> shards;
 
   private VariantMain(VariantTask task) {
     this.task = task;
-    this.server =
-        new ClickHouseClient(
-            URI.create(task.url()), VariantTask.USER, task.password(), VariantTask.DATABASE);
+    this.shards =
+        Stream.of(task.url().split(";"))
+            .map(
+                url ->
+                    new ClickHouseClient(
+                        URI.create(url), VariantTask.USER, task.password(), VariantTask.DATABASE))
+            .toList();
   }
 
   /** Runs the {@link VariantTask} in the JSON file of the first argument, and exits. */
@@ -64,7 +69,7 @@ final class VariantMain {
   private Workload workload() {
     return switch (task.variant()) {
       case CLIENT -> new ClientWorkload(task);
-      case EXACTLY_ONCE_1S, EXACTLY_ONCE_5S ->
+      case EXACTLY_ONCE_1S, EXACTLY_ONCE_5S, EXACTLY_ONCE_60S, TWO_SHARDS_1S ->
           dataStream(SinkFactory.clickHouse(task, DeliveryMode.EXACTLY_ONCE));
       case AT_LEAST_ONCE -> dataStream(SinkFactory.clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
       case SQL_1S -> new FlinkWorkload(task, events -> SinkFactory.insertWithSql(task, events));
@@ -77,6 +82,8 @@ final class VariantMain {
   }
 
   private long countRows() {
-    return server.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
+    return shards.stream()
+        .mapToLong(shard -> shard.one(Sql.of("SELECT count() FROM bench_events"), Long.class))
+        .sum();
   }
 }

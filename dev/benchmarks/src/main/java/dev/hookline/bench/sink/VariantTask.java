@@ -8,6 +8,8 @@ import java.util.List;
 /**
  * The input of one measuring process.
  *
+ * @param url of each shard, separated by semicolons
+ * @param serverPid of the first shard
  * @param warmupSeconds from the first row to the measurement
  * @param rowsPerSecond limits the input; 0 for no limit
  */
