@@ -207,9 +207,9 @@ public final class ClickHouseSinkBuilder<T> {
 
   /**
    * Sets how many uncommitted compressed bytes a subtask keeps in memory and in its checkpoints;
-   * default 24,000,000. Applies to {@link DeliveryMode#EXACTLY_ONCE}. Further blocks go to files in
-   * {@link #blocksDirectory}. During a checkpoint these bytes need about four times their size in
-   * TaskManager heap.
+   * default 24,000,000, of which each checkpoint gets half. Applies to {@link
+   * DeliveryMode#EXACTLY_ONCE}. Further blocks go to files in {@link #blocksDirectory}. During a
+   * checkpoint these bytes need about four times their size in TaskManager heap.
    */
   public ClickHouseSinkBuilder<T> maxUncommittedBytes(long maxUncommittedBytes) {
     this.maxUncommittedBytes = maxUncommittedBytes;

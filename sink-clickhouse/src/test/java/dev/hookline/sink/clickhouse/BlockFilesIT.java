@@ -32,7 +32,7 @@ class BlockFilesIT {
 
   @Test
   void onlyBlocksBeyondTheMemoryBudgetGoToFiles() throws Exception {
-    try (SinkHarness sink = SinkHarness.start(sink().maxUncommittedBytes(60_000))) {
+    try (SinkHarness sink = SinkHarness.start(sink().maxUncommittedBytes(120_000))) {
       sink.write(0, 600);
       sink.barrier(1);
       assertThat(blockFiles()).as("of six blocks").hasSize(3);

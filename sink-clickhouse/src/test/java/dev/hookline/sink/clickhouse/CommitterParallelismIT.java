@@ -145,7 +145,7 @@ class CommitterParallelismIT {
       env.enableCheckpointing(300);
     }
     ClickHouseSinkBuilder<Long> sink = table.sink(STACK.clickHouse().httpUrl());
-    env.fromSequence(0, 599).sinkTo(sink.maxUncommittedBytes(40_000).build());
+    env.fromSequence(0, 599).sinkTo(sink.maxUncommittedBytes(80_000).build());
 
     env.execute();
 

@@ -27,6 +27,7 @@ final class BlockBuffer implements AutoCloseable {
   private final Optional<BlockFileWriter> files;
   private final WriterMetrics metrics;
   private List<PendingBlock> blocks = new ArrayList<>();
+  private long bytesInMemory;
   private boolean closed;
 
   /** Takes ownership of {@code uncommitted}, and of {@code files} if the sink has a directory. */
@@ -59,11 +60,18 @@ final class BlockBuffer implements AutoCloseable {
       uncommitted.sealed(pending);
       metrics.sealed(block);
       blocks.add(pending);
+      bytesInMemory += pending instanceof SealedBlock ? block.compressedBytes() : 0;
     }
   }
 
+  /**
+   * Flink copies the blocks of a checkpoint several times, so each checkpoint gets only half of the
+   * budget. The other half is for the one that is being committed.
+   */
   private boolean fitsIntoMemory(SealedBlock block) {
-    return uncommitted.memoryBytes() + block.compressedBytes() <= settings.maxUncommittedBytes();
+    long budget = settings.maxUncommittedBytes();
+    return uncommitted.memoryBytes() + block.compressedBytes() <= budget
+        && (files.isEmpty() || bytesInMemory + block.compressedBytes() <= budget / 2);
   }
 
   private boolean fitsIntoFiles(SealedBlock block) {
@@ -101,6 +109,7 @@ final class BlockBuffer implements AutoCloseable {
     uncommitted.emitted();
     List<PendingBlock> emitted = blocks;
     blocks = new ArrayList<>();
+    bytesInMemory = 0;
     return emitted;
   }
 
