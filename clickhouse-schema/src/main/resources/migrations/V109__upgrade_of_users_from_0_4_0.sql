@@ -1,6 +1,6 @@
 -- hookline: needs users
 -- hookline: optional
--- Gives users that 0.4.0 has created the settings of V102 and V103. It runs for a new database too, because users
+-- Gives users that 0.4.0 has created the settings and grants of V102 and V103. It runs for a new database too, because users
 -- belong to the server.
 
 -- Without these, the analyst can read payloads through a view with a definer.
@@ -20,3 +20,6 @@ ALTER USER hookline_auditor MODIFY SETTINGS min_free_disk_space_for_temporary_da
 ALTER USER hookline_tables MODIFY SETTINGS min_free_disk_space_for_temporary_data = 1073741824 CONST,
     max_bytes_ratio_before_external_join = 0,
     min_free_disk_bytes_to_perform_insert = 1073741824 CONST;
+
+-- Without it, the sink refuses replicated tables.
+GRANT SYSTEM SYNC REPLICA ON ${database}.* TO hookline_job;
