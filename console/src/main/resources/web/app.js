@@ -11,12 +11,14 @@ import { pipelineCard, watchPipeline } from "./pipeline.js";
 import { plugin } from "./plugin.js";
 import { refusalCards } from "./refusals.js";
 import "./search.js";
+import { sourceCards, watchSources } from "./sources.js";
 import { tableSummaryCards, watchTableSummaries } from "./table-summaries.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
 const PIPELINE_CARDS = [
   pipelineCard,
+  sourceCards,
   refusalCards,
   latestEventsCard,
   tableSummaryCards,
@@ -255,6 +257,7 @@ function route() {
     // Start polling the pipeline after the panels have loaded, or after 1 s.
     Promise.race([showPage(), sleep(1_000)]).then(watchPipeline);
     watchAlerts();
+    watchSources();
     watchTableSummaries();
   }
   watchLatestEvents();

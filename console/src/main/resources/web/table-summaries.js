@@ -2,6 +2,7 @@
 import { card, cell } from "./alerts.js";
 import { get, poller } from "./api.js";
 import { element, folded, replaceIfChanged } from "./dom.js";
+import { snippet } from "./snippet.js";
 import { tableView } from "./table.js";
 import { currentPage, parameter } from "./url.js";
 
@@ -17,18 +18,23 @@ const HEADERS = [
 
 export const tableSummaryCards = element("div", { id: "table-summaries", class: "cards" });
 
-function columnRow({ name, type, nulls }) {
-  const count = nulls.toLocaleString("en");
+function columnRow({ name, type, nulls, isAlwaysNull }) {
+  const count = `${isAlwaysNull ? "all " : ""}${nulls.toLocaleString("en")}`;
   const view = element("span", { "data-level": nulls > 0 && "warning" }, count);
   return [cell(name), cell(type), cell(nulls, view)];
 }
 
-function summaryCard({ name, about, warning, columns }) {
+function summaryCard({ name, about, warning, query, columns }) {
+  const empty = columns.filter((column) => column.isAlwaysNull).length;
+  const subject = empty === 1 ? "1 column is" : `${empty} columns are`;
   return card(
     "",
     name,
     about,
     warning !== "" && element("p", { class: "note" }, warning),
+    empty > 0 &&
+      element("p", { class: "note" }, `${subject} NULL in all rows. Check the path and the type.`),
+    query !== "" && snippet(query, `the query of ${name}`),
     columns.length > 0 &&
       folded(
         tableView(

@@ -9,6 +9,7 @@ import { refusalCards } from "./refusals.js";
 import { searchBox } from "./search.js";
 import { searchCards } from "./search-results.js";
 import { showFirstStep, showSetup, showSources } from "./setup.js";
+import { sourceCards } from "./sources.js";
 import { tableSummaryCards } from "./table-summaries.js";
 import { objectCards } from "./trace.js";
 import { link } from "./url.js";
@@ -19,7 +20,7 @@ const TRACE_PAGES = ["change", "deployment", "incident", "issue"];
 const EVENT_PAGES = ["pipeline", "setup"];
 /** Without such a source, the Pipeline page starts with these panels and then these cards. */
 const LEADING_PANELS = ["events", "event-types"];
-const EVENTS_FIRST = [latestEventsCard, refusalCards, tableSummaryCards, pipelineCard, alertCards];
+const EVENTS_FIRST = [sourceCards, latestEventsCard, refusalCards, tableSummaryCards, pipelineCard, alertCards];
 const FILTERS = [
   {
     name: "team",

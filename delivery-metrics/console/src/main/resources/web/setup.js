@@ -1,6 +1,8 @@
 // The Setup page: what the words of the data mean, which metrics have data, and which events arrive.
 import { get } from "./api.js";
 import { code, element, replaceIfChanged } from "./dom.js";
+import { snippet } from "./snippet.js";
+import { sourceCards } from "./sources.js";
 import { parameters } from "./url.js";
 
 export const APPLY = "hookline catalog apply catalog.yaml";
@@ -17,15 +19,6 @@ function card(id, title, about, ...content) {
     element("div", { class: "title" }, element("h2", {}, title)),
     about && element("p", {}, about),
     ...content,
-  );
-}
-
-export function snippet(text, label) {
-  return element(
-    "div",
-    { class: "snippet" },
-    element("pre", { tabindex: 0 }, text),
-    element("button", { type: "button", "aria-label": `Copy ${label}` }, "Copy"),
   );
 }
 
@@ -214,7 +207,7 @@ function showCards(content, cards) {
     cards.forEach((created, i) => replaceIfChanged(old[i], created));
   } else {
     const kept = (selector) => content.querySelectorAll(selector);
-    content.replaceChildren(...kept("#refusals"), ...cards, ...kept("#pipeline, #alerts"));
+    content.replaceChildren(sourceCards, ...kept("#refusals"), ...cards, ...kept("#pipeline, #alerts"));
   }
 }
 
@@ -265,20 +258,3 @@ export async function showSetup(content, org, isOutdated) {
   }
   return assumptions.filter;
 }
-
-/** Selects and copies a snippet. Without HTTPS, scripts have no clipboard, so it is only selected. */
-async function copy(snippetText) {
-  getSelection().selectAllChildren(snippetText);
-  try {
-    await navigator.clipboard.writeText(`${snippetText.textContent}\n`);
-    return "Copied";
-  } catch {
-    return "Selected";
-  }
-}
-
-addEventListener("click", async ({ target }) => {
-  if (!target.matches(".snippet button")) return;
-  target.textContent = await copy(target.previousSibling);
-  setTimeout(() => (target.textContent = "Copy"), 2_000);
-});

@@ -2,7 +2,8 @@
 import { get } from "./api.js";
 import { code, element } from "./dom.js";
 import { itemsCard, linked, plain, statusTag } from "./items.js";
-import { APPLY, showCommand, snippet } from "./setup.js";
+import { APPLY, showCommand } from "./setup.js";
+import { snippet } from "./snippet.js";
 import { stepsCard, timelineCard } from "./timeline.js";
 import { link, parameters } from "./url.js";
 

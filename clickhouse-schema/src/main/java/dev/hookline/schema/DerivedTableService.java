@@ -170,7 +170,8 @@ public final class DerivedTableService {
     Set<String> names = new HashSet<>();
     for (Path file : entries) {
       Matcher yaml = YAML_FILE.matcher(file.getFileName().toString());
-      if (!yaml.matches()) {
+      // A redirection such as "table draft > NAME.yaml" leaves an empty file if its command fails.
+      if (!yaml.matches() || (Files.isRegularFile(file) && file.toFile().length() == 0)) {
         continue;
       }
       String name = yaml.group(1);
@@ -220,7 +221,13 @@ public final class DerivedTableService {
     String withoutTypedTables = select;
     for (TypedTable typed : TypedTables.list(client)) {
       withoutTypedTables =
-          withoutTypedTables.replaceAll(database + "\\." + typed.name() + "\\b", "");
+          withoutTypedTables.replaceAll(
+              database
+                  + "\\."
+                  + typed.name()
+                  + (typed.state().key().isEmpty() ? "" : "(_current)?")
+                  + "\\b",
+              "");
     }
     // After an erasure, the other table could be refreshed later than this table.
     require(

@@ -71,12 +71,13 @@ class DefinerViewsIT {
     for (String table : List.of("normalized_events", "rejected_events")) {
       migration.execute(
           Sql.of(
-              "INSERT INTO %s (org, source, payload) SELECT 'acme', 'shop', '%s'"
+              "INSERT INTO %s (org, source, payload) SELECT 'acme', 'shop', '{\"n\": 1, \"note\": \"%s\"}'"
                   .formatted(table, PAYLOAD)));
     }
     for (String table : List.of("sales", "old")) {
       Files.writeString(
-          folder.resolve(table + ".yaml"), "source: shop\ncolumns: {n: {path: n, type: Int64}}");
+          folder.resolve(table + ".yaml"),
+          "source: shop\nkey: [n]\ncolumns: {n: {path: n, type: Int64}}");
     }
     Files.writeString(folder.resolve("derived.sql"), "-- every: 1d\nSELECT org FROM v_events");
     DerivedTableService tables = new DerivedTableService(migration, line -> {});
@@ -130,7 +131,12 @@ class DefinerViewsIT {
   /** Returns the queries whose response has the payload, with either of the two analyzers. */
   private static List<String> leaks(List<String> clauses, String template) throws Exception {
     List<String> views = migration.strings(Sql.of(VIEWS));
-    assertThat(views).contains("hookline.v_events", "hookline_own.derived", "hookline_own.old");
+    assertThat(views)
+        .contains(
+            "hookline.v_events",
+            "hookline_own.derived",
+            "hookline_own.old",
+            "hookline_own.sales_current");
     List<String> leaks = new ArrayList<>();
     for (String view : views) {
       for (int analyzer = 0; analyzer <= 1; analyzer++) {

@@ -9,6 +9,9 @@ import dev.hookline.panels.PanelHeader;
 import dev.hookline.panels.PanelParser;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
+import dev.hookline.panels.SourceSummary;
+import dev.hookline.panels.SourceSummaryReader;
+import dev.hookline.panels.TableSummary;
 import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.panels.TimeRange;
 import io.javalin.http.ForbiddenResponse;
@@ -50,8 +53,19 @@ public final class PipelineApi {
         "search", PipelineApi::search,
         "event", PipelineApi::event,
         "latest-events", PipelineApi::latestEvents,
-        "tables",
-            request -> new TableSummaryReader(request.clickhouse()).read(request.required("org")));
+        "sources", PipelineApi::sources,
+        "tables", PipelineApi::tables);
+  }
+
+  private static List<SourceSummary> sources(ApiRequest request) {
+    return new SourceSummaryReader(request.clickhouse())
+        .read(request.required("org"), request.configured().settings());
+  }
+
+  private static List<TableSummary> tables(ApiRequest request) {
+    String org = request.required("org");
+    return new TableSummaryReader(request.clickhouse())
+        .read(org, request.configured().read().getOrDefault(org, Set.of()));
   }
 
   /** Returns the organisations to choose from, and the chosen one. */

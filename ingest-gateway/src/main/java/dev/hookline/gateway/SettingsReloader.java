@@ -141,6 +141,7 @@ final class SettingsReloader implements AutoCloseable {
             .put("rejected", current.error().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
     json.set("refusals", organisations.describeRefusals());
+    json.set("offered_secrets", organisations.describeOfferedSecrets(clock.instant()));
     return json.set("secrets", organisations.describeSecrets(clock.instant()));
   }
 

@@ -13,6 +13,7 @@ import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Settings;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.typed.TypedTableFile;
@@ -172,9 +173,10 @@ public final class ChaosStack implements AutoCloseable {
   /** Migrates an empty ClickHouse, and adds the suite's tables. */
   public void createSchema() {
     migrate();
-    var cents = new TypedTableFile.Column("cents", "Int64", /* keep= */ false);
+    var columns = Map.of("cents", Map.of("path", "cents", "type", "Int64"));
     var payments =
-        new TypedTableFile(ChaosWorkload.BATCH_SOURCE, Optional.empty(), Map.of("cents", cents));
+        Settings.of(
+            TypedTableFile.class, Map.of("source", ChaosWorkload.BATCH_SOURCE, "columns", columns));
     new TypedTableMigrator(sql(MigrationSettings.MIGRATION, Password.MIGRATION), "", line -> {})
         .apply("payments", payments);
     Ledger.create(sql());

@@ -107,7 +107,7 @@ public final class RejectsCommand {
 
   @Command(
       description =
-          "Send rejects to the job again, under their identity. Exits with 1 if one is not replayed.",
+          "Send rejects to the job again. A custom source's conflict gets the id of the corrected description. Exits with 1 if one is not replayed.",
       mixinStandardHelpOptions = true)
   int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
     Terminal terminal = context.terminal(options.json);
@@ -120,7 +120,12 @@ public final class RejectsCommand {
     if (!jobRuns) {
       terminal.log("the job does not run, so the replay cannot confirm that it stores the events");
     }
-    try (Replay replay = new Replay(installation.kafka(), table, jobRuns)) {
+    try (Replay replay =
+        new Replay(
+            installation.kafka(),
+            table,
+            jobRuns,
+            org -> installation.organisation(org, context.environment()))) {
       replay.run(
           filter,
           outcome -> {

@@ -13,6 +13,8 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
+import dev.hookline.panels.SourceSummary;
+import dev.hookline.panels.SourceSummaryReader;
 import dev.hookline.panels.TableSummaryReader;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +58,7 @@ public final class StatusCommand extends JsonCommand {
       Status status = installation.status();
       local.flatMap(LocalInstallation::fullDisk).ifPresent(status::addWarning);
       localOutages.forEach(status::addWarning);
-      warnOfUnreadablePayloads(status, installation);
+      warnOfUnreadableData(status, installation);
       report =
           new StatusReport(
               installation,
@@ -71,15 +73,21 @@ public final class StatusCommand extends JsonCommand {
     return healthy ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** This count is no part of {@link Status}, which the console reads every second. */
-  private static void warnOfUnreadablePayloads(Status status, Installation installation) {
+  /** These counts are no part of {@link Status}, which the console reads every second. */
+  private static void warnOfUnreadableData(Status status, Installation installation) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
         new TableSummaryReader(installation.auditor())
             .unreadablePayloads()
             .forEach(status::addWarning);
+        for (SourceSummary source :
+            new SourceSummaryReader(installation.auditor()).read("", status.gatewaySettings())) {
+          if (!source.timeWarning().isEmpty()) {
+            status.addWarning(source.org() + "/" + source.source() + ": " + source.timeWarning());
+          }
+        }
       } catch (HooklineException e) {
-        status.addWarning("the typed tables are unknown: " + e.getMessage());
+        status.addWarning("the typed tables or the sources are unknown: " + e.getMessage());
       }
     }
   }

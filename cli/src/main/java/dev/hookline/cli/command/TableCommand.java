@@ -1,9 +1,13 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.schema.typed.TypedTableDraft;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,12 +37,19 @@ public final class TableCommand {
     private List<String> types = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
       boolean isFullName = CustomSources.isCustom(source) || Providers.find(source).isPresent();
       String fullName = isFullName ? source : CustomSources.PREFIX + source;
-      context
-          .terminal(false)
-          .print(TypedTableDraft.of(loadInstallation().auditor(), fullName, types));
+      ClickHouseClient auditor = loadInstallation().auditor();
+      // An event that was sent a moment ago is still on its way.
+      Sql anyEvent =
+          Sql.of("SELECT org FROM normalized_events WHERE source = {source:String} LIMIT 1")
+              .bind("source", fullName);
+      Sleeper.SYSTEM.pollUntil(
+          System.nanoTime() + Duration.ofSeconds(15).toNanos(),
+          Duration.ofMillis(500),
+          () -> !auditor.strings(anyEvent).isEmpty());
+      context.terminal(false).print(TypedTableDraft.of(auditor, fullName, types));
       return ExitCode.OK;
     }
   }

@@ -52,7 +52,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
       connection
           .terminal()
           .log(
-              "warning: 'each', 'id', 'type', 'time' or 'timeUnit' has changed, so a retry of an"
+              "warning: 'each', 'id', 'type', 'time', 'timeUnit' or 'timeZone' has changed, so a retry of an"
                   + " earlier event can count twice. To avoid that, restore the old description,"
                   + " and connect this file under another name.");
     }

@@ -57,10 +57,18 @@ public record OrganisationStatus(
     return timeByOrg;
   }
 
-  /** Returns all names: first those with missed deliveries, then by their last delivery. */
-  List<String> names() {
+  /**
+   * Returns the names: first those with missed deliveries, then by their last delivery.
+   *
+   * @param withDemo whether to include those that have only the demo's secrets, and no event
+   */
+  List<String> names(boolean withDemo) {
     Set<String> names = new TreeSet<>(lastDelivery.keySet());
-    names.addAll(gatewaySettings.path("secrets").findValuesAsText("org"));
+    for (JsonNode secret : gatewaySettings.path("secrets")) {
+      if (withDemo || !secret.path("demo").asBoolean()) {
+        names.add(secret.path("org").asText());
+      }
+    }
     hooks.forEach(hook -> names.add(hook.org()));
     Comparator<String> byMissed = Comparator.comparingLong(this::missed);
     return names.stream()

@@ -143,7 +143,7 @@ public record StatusReport(
   }
 
   private void addOrganisations(List<String> lines, boolean all) {
-    List<String> names = organisations.names();
+    List<String> names = organisations.names(all);
     List<String> rows = new ArrayList<>();
     String noDelivery = organisations.known() ? "none" : "unknown";
     for (String org : all ? names : names.subList(0, Math.min(names.size(), MAX_ORGANISATIONS))) {

@@ -9,6 +9,12 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.contract.WireRecord;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -190,6 +199,62 @@ class RejectsCommandIT extends AuditedLog {
         "ALTER TABLE rejected_events UPDATE source = 'custom-stripe' WHERE event_id = 'paid' SETTINGS mutations_sync = 2");
 
     assertThat(rejects("replay 0/95").out()).contains("0/95 not replayed", "redeliver");
+  }
+
+  @Test
+  void aConflictGetsTheIdOfTheCorrectedDescriptionUnlessItIsARetry() throws Exception {
+    List<String> bodies = List.of("{\"id\":501}", "{\"id\":502}", "{\"id\":501,\"attempt\":2}");
+    run(
+        "INSERT INTO normalized_events (org, source, event_id, payload) VALUES ('shop', 'custom-woo', 'aa11', '%s')"
+            .formatted(bodies.get(0)));
+    for (String body : bodies.subList(1, 3)) {
+      sendConflict(body);
+    }
+
+    describe("header:Delivery");
+    assertThat(rejects("replay --org shop").out()).contains("correct 'id'", "0 replayed, 2 not");
+    describe("[header:Delivery, id]");
+    assertThat(rejects("replay --org shop").out())
+        .contains(
+            "sent shop:custom-woo:aa11:502",
+            "same id as the body that counts",
+            "1 replayed, 1 not");
+  }
+
+  private void describe(String id) throws IOException {
+    Files.writeString(
+        home.resolve("gateway.yaml"),
+        "organisations: {shop: {secrets: {custom-woo: [secret]}, sources: {custom-woo: {signature: 'header:S', id: %s}}}}"
+            .formatted(id));
+    String settings = Files.readString(installationFile).replace("gatewayConfig: gateway.yaml", "");
+    Files.writeString(installationFile, settings + "gatewayConfig: gateway.yaml");
+  }
+
+  private static void sendConflict(String json) throws Exception {
+    byte[] body = json.getBytes(UTF_8);
+    WireRecord wire =
+        RecordCodec.encode(
+            new WebhookRecord(
+                new EventIdentity("shop", "custom-woo", "aa11"),
+                "",
+                "aa11",
+                "event",
+                ContentType.JSON,
+                Instant.now().truncatedTo(ChronoUnit.MILLIS),
+                ContentHash.of(body),
+                body));
+    var record = new ProducerRecord<>(Topics.WEBHOOK_EVENTS, wire.key(), wire.value());
+    wire.headers().forEach(record.headers()::add);
+    Map<String, Object> settings = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      var sent = producer.send(record).get();
+      run(
+          """
+          INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source, event_id, content_hash)
+          VALUES ('webhook-events', %d, %d, 'identity_conflict', 'shop', 'custom-woo', 'aa11', '%s')"""
+              .formatted(sent.partition(), sent.offset(), ContentHash.of(body)));
+    }
   }
 
   @Test

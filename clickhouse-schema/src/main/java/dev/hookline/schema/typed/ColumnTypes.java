@@ -1,5 +1,6 @@
 package dev.hookline.schema.typed;
 
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.SettingException;
 import java.util.regex.MatchResult;
@@ -49,12 +50,12 @@ final class ColumnTypes {
       multiIf(
           ${is_number}, fromUnixTimestamp64Micro(toInt64(multiIf(
               ${epoch} BETWEEN 1e8 AND 1e10, ${epoch} * 1000000, ${epoch} BETWEEN 1e11 AND 1e13, ${epoch} * 1000,
-              ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), 'UTC'),
+              ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), ${zone}),
           match(${text}, ${out_of_range}), NULL,
           (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5][0-9])')
               AND toString(toDate32OrNull(left(${text}, 10))) = left(${text}, 10))
               OR match(${text}, '^([A-Za-z]{3}, )?[0-9]{1,2} [A-Za-z]{3} (19|2[0-2])[0-9]{2} '),
-          parseDateTime64BestEffortOrNull(${text}, 6, 'UTC'),
+          parseDateTime64BestEffortOrNull(${text}, 6, ${zone}),
           NULL)""";
 
   /** An hour, minute, second, offset or day that ClickHouse would carry over into the next unit. */
@@ -99,8 +100,12 @@ final class ColumnTypes {
     return "Nullable(" + stored + ")";
   }
 
-  /** Returns SQL that converts {@code text}, the name of a Nullable(String), to a type. */
-  static String convert(String text, String type) {
+  /**
+   * Returns SQL that converts {@code text}, the name of a Nullable(String), to a type.
+   *
+   * @param timeZone of a time without an offset, and of the day that a Date takes from a time
+   */
+  static String convert(String text, String type, String timeZone) {
     String conversion =
         switch (type.replaceFirst("[\\d(].*", "")) {
           case "String" -> text;
@@ -115,6 +120,7 @@ final class ColumnTypes {
         .with("epoch", "toDecimal256OrNull(${text}, 6)")
         .with("is_number", IS_NUMBER)
         .with("text", text)
+        .with("zone", Literals.of(timeZone))
         .text();
   }
 

@@ -2,16 +2,21 @@ package dev.hookline.schema.typed;
 
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.config.SettingException;
-import java.util.regex.Matcher;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The SQL that reads a text from the column {@code payload}. */
+/** The SQL that reads a typed column's value from the {@code payload} column. */
 final class PayloadSql {
   static final int MAX_PATH_LENGTH = 500;
 
-  /** An index in brackets, a quoted key in brackets, or a plain key. */
+  /** An index or * in brackets, a quoted key in brackets, or a plain key. */
   private static final Pattern STEP =
-      Pattern.compile("\\[\\d+]|\\[\"[^\"]+\"]|(^|(?<!^)\\.)[^.\\[\\]]+");
+      Pattern.compile("\\[(\\d+|\\*)]|\\[\"[^\"]+\"]|(^|(?<!^)\\.)[^.\\[\\]]+");
 
   /** Group 1 is an escape to keep. Without it, the match is half a surrogate pair. */
   private static final String LONE_SURROGATE =
@@ -46,22 +51,91 @@ final class PayloadSql {
   private static final String ELEMENT_OR_MEMBER =
       "arrayMap(j -> if(startsWith(j, '['), JSONExtractRaw(j, %s), JSONExtractRaw(j, '%s')), [JSONExtractRaw(%s)])[1]";
 
+  private static final Pattern WILDCARD = Pattern.compile("\\.?\\*|\\[\\*]");
+
   private PayloadSql() {}
 
   /**
-   * Returns the value at a path of {@code json} as a text, or NULL. An object or array stays JSON.
+   * Returns SQL for a column's value, which needs {@link #DEFINE_JSON}.
+   *
+   * @param alias a name that the statement does not use yet
+   * @param with gets the entries that the value needs in the WITH clause
    */
-  static String textAt(String path) {
-    String arguments = "json";
-    Matcher step = STEP.matcher(path);
-    while (step.find()) {
-      String key = step.group().replaceAll("^\\.|^\\[\"?|\"?]$", "");
+  static String valueOf(TypedColumn column, String alias, StringJoiner with) {
+    if (column.array()) {
+      return arrayOf(column);
+    }
+    List<String> texts = column.paths().stream().map(path -> textAt("json", steps(path))).toList();
+    if (texts.size() > 1) {
+      return firstValue(column, texts);
+    }
+    with.add(texts.get(0) + " AS " + alias);
+    return ColumnTypes.convert(alias, column.type(), column.timeZone());
+  }
+
+  /**
+   * The first array that has elements decides the length, so that columns over the same arrays
+   * always pair up. Each element then gets the first value that the paths find in it.
+   */
+  private static String arrayOf(TypedColumn column) {
+    Map<String, List<String>> textsByArray = new LinkedHashMap<>();
+    for (String path : column.paths()) {
+      List<String> steps = steps(path);
+      int wildcard = steps.indexOf(wildcards(path).get(0));
+      String array =
+          "JSONExtractArrayRaw(%s)".formatted(arguments("json", steps.subList(0, wildcard)));
+      textsByArray
+          .computeIfAbsent(array, any -> new ArrayList<>())
+          .add(textAt("e", steps.subList(wildcard + 1, steps.size())));
+    }
+    List<String> arrays = new ArrayList<>();
+    textsByArray.forEach(
+        (array, texts) ->
+            arrays.add(
+                texts.size() == 1
+                    ? convertAll(column, "arrayMap(e -> %s, %s)".formatted(texts.get(0), array))
+                    : "arrayMap(e -> %s, %s)".formatted(firstValue(column, texts), array)));
+    return arrays.size() == 1
+        ? arrays.get(0)
+        : "arrayFirst(a -> notEmpty(a), %s)".formatted(arrays);
+  }
+
+  private static String firstValue(TypedColumn column, List<String> texts) {
+    return "arrayFirst(v -> isNotNull(v), %s)".formatted(convertAll(column, texts.toString()));
+  }
+
+  private static String convertAll(TypedColumn column, String texts) {
+    return "arrayMap(t -> %s, %s)"
+        .formatted(ColumnTypes.convert("t", column.type(), column.timeZone()), texts);
+  }
+
+  /** Returns the value at a path as a text, or NULL. An object or array stays JSON. */
+  private static String textAt(String json, List<String> steps) {
+    return "JSONExtract(%s, 'Nullable(String)')".formatted(arguments(json, steps));
+  }
+
+  private static String arguments(String json, List<String> steps) {
+    String arguments = json;
+    for (String step : steps) {
+      String key = step.replaceAll("^\\.|^\\[\"?|\"?]$", "");
       arguments =
           key.matches("\\d{1,6}")
               ? ELEMENT_OR_MEMBER.formatted(Integer.parseInt(key) + 1, key, arguments)
               : arguments + ", " + Literals.of(key);
     }
-    return "JSONExtract(%s, 'Nullable(String)')".formatted(arguments);
+    return arguments;
+  }
+
+  private static List<String> steps(String path) {
+    return STEP.matcher(path).results().map(MatchResult::group).toList();
+  }
+
+  private static List<String> wildcards(String path) {
+    return steps(path).stream().filter(WILDCARD.asMatchPredicate()).toList();
+  }
+
+  static boolean isArray(String path) {
+    return !wildcards(path).isEmpty();
   }
 
   static void requirePath(String path) {
@@ -70,8 +144,17 @@ final class PayloadSql {
         || !STEP.matcher(path).replaceAll("").isEmpty()) {
       throw new SettingException(
           "path",
-          "must be keys between dots, in at most %d characters, such as data.id, lines.0.amount or tags[\"a.b\"]"
+          "must be keys between dots, in at most %d characters, such as data.id, lines.*.amount or tags[\"a.b\"]"
               .formatted(MAX_PATH_LENGTH));
+    }
+    if (wildcards(path).size() > 1) {
+      throw new SettingException(
+          "path",
+          "may have only one *; end the path before the second, and read that array as a String");
+    }
+    if (steps(path).stream().anyMatch(step -> !step.startsWith("[") && step.contains("|"))) {
+      throw new SettingException(
+          "path", "has a |; list several paths as [a, b], or write a key with | as [\"a|b\"]");
     }
   }
 }

@@ -28,6 +28,9 @@ final class TypedRowWriter {
   private static final String COST =
       "(if(payload.null, 0, payload_size) + 300) * ({column_count:UInt32} + 40)";
 
+  /** A payload may be one long array, whose elements are converted one by one. */
+  private static final int COLUMNS_PER_ARRAY = 10;
+
   /** A batch takes a few seconds at most, and has at most 13 MB of payloads. */
   private static final long BATCH_COST = 500_000_000;
 
@@ -36,22 +39,38 @@ final class TypedRowWriter {
 
   private static final Map<String, String> SETTINGS =
       Map.of(
-          "max_threads", "1",
-          "max_block_size", "1024",
-          "async_insert", "0",
-          "insert_deduplicate", "0",
-          "precise_float_parsing", "1",
-          "use_query_condition_cache", "0");
+          "max_threads",
+          "1",
+          "max_block_size",
+          "1024",
+          "async_insert",
+          "0",
+          "insert_deduplicate",
+          "0",
+          "precise_float_parsing",
+          "1",
+          "use_query_condition_cache",
+          "0",
+          "max_query_size",
+          "2000000",
+          "max_ast_elements",
+          "500000");
 
   private static final String VERSION =
       "bitShiftLeft(toUInt128(if(payload.null, 0, {revision:UInt64})), 64) + version";
 
   private static final String INSERT =
       """
-      INSERT INTO ${table} (org, event_type, payload_time, event_id, event_time, received_at, version, readable, ${columns})
+      INSERT INTO ${table} (${row_key}, event_time, received_at, version, readable, ${columns})
       WITH ${texts}
-      SELECT org, event_type, payload_time, event_id, event_time, received_at, ${version}, isValidJSON(json), ${values}
-      FROM ${events} AND org = {org:String} AND _partition_id = {partition:String}
+      SELECT ${event_key}, event_time, received_at, ${version}, isValidJSON(json), ${values} FROM ${batch}""";
+
+  private static final String LOST_VALUES =
+      "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
+
+  private static final String BATCH =
+      """
+      ${events} AND org = {org:String} AND _partition_id = {partition:String}
           AND ${key} BETWEEN {first_key:String} AND {last_key:String} AND ${condition}""";
 
   /** The rest of the sorting key as one text, so that the payloads of a batch lie together. */
@@ -72,8 +91,8 @@ final class TypedRowWriter {
    */
   private static final String IS_MISSING =
       """
-      ${page} AND sipHash128(org, event_type, payload_time, event_id, ${version}) NOT IN (
-          SELECT sipHash128(org, event_type, payload_time, event_id, arrayJoin([version, toUInt128(toUInt64(version))]))
+      ${page} AND sipHash128(${event_key}, ${version}) NOT IN (
+          SELECT sipHash128(${row_key}, arrayJoin([version, toUInt128(toUInt64(version))]))
           FROM ${table} WHERE ${page})
       WHERE ${filter}""";
 
@@ -130,14 +149,15 @@ final class TypedRowWriter {
    * @param filter SQL that selects among these events; it may read their payloads
    */
   List<Batch> missingBatches(Page page, Sql filter) {
-    return batches(
-        Sql.of(IS_MISSING)
-            .with("page", IN_PAGE)
-            .with("filter", filter)
-            .bind("org", page.org())
-            .bind("partition", page.partition())
-            .bind("first", page.first())
-            .bind("last", page.last()));
+    return batches(Sql.of(IS_MISSING).with("page", inPage(page)).with("filter", filter));
+  }
+
+  private static Sql inPage(Page page) {
+    return Sql.of(IN_PAGE)
+        .bind("org", page.org())
+        .bind("partition", page.partition())
+        .bind("first", page.first())
+        .bind("last", page.last());
   }
 
   /** Splits the events that meet an SQL condition into batches. */
@@ -145,7 +165,9 @@ final class TypedRowWriter {
     Sql ranges =
         complete(Sql.of(BATCHES).with("condition", condition))
             .with("cost", COST)
-            .bind("column_count", columns.size())
+            .bind(
+                "column_count",
+                columns.stream().mapToInt(column -> column.array() ? COLUMNS_PER_ARRAY : 1).sum())
             .bind("batch_cost", BATCH_COST);
     return writer.list(ranges, KeyRange.class).stream()
         .map(range -> new Batch(range, condition))
@@ -158,19 +180,41 @@ final class TypedRowWriter {
     StringJoiner values = new StringJoiner(", ");
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
-      texts.add(PayloadSql.textAt(columns.get(i).path()) + " AS text" + i);
-      values.add(ColumnTypes.convert("text" + i, columns.get(i).type()));
+      values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts));
     }
     Sql insert =
-        complete(Sql.of(INSERT).with("condition", batch.condition()))
+        forBatch(INSERT, batch)
             .with("columns", names.toString())
             .with("values", values.toString())
-            .with("texts", texts.toString())
-            .bind("org", batch.range().org())
-            .bind("partition", batch.range().partition())
-            .bind("first_key", batch.range().firstKey())
-            .bind("last_key", batch.range().lastKey());
+            .with("texts", texts.toString());
     writer.withTimeout(INSERT_TIMEOUT).execute(insert);
+  }
+
+  /** Reads all payloads, and counts the values that one column finds and its successor does not. */
+  long countLostValues(TypedColumn before, TypedColumn after) {
+    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    String oldCount = before.valueCount(PayloadSql.valueOf(before, "old_text", texts));
+    String newCount = after.valueCount(PayloadSql.valueOf(after, "new_text", texts));
+    long lost = 0;
+    for (Page page : pages(EventPosition.read(writer).lastBlocks().keySet())) {
+      for (Batch batch : batches(inPage(page))) {
+        Sql count =
+            forBatch(LOST_VALUES, batch)
+                .with("before", oldCount)
+                .with("after", newCount)
+                .with("texts", texts.toString());
+        lost += writer.one(count, Long.class);
+      }
+    }
+    return lost;
+  }
+
+  private Sql forBatch(String statement, Batch batch) {
+    return complete(Sql.of(statement).with("batch", BATCH).with("condition", batch.condition()))
+        .bind("org", batch.range().org())
+        .bind("partition", batch.range().partition())
+        .bind("first_key", batch.range().firstKey())
+        .bind("last_key", batch.range().lastKey());
   }
 
   private Sql complete(Sql statement) {
@@ -178,10 +222,12 @@ final class TypedRowWriter {
         .with("table", table.storedName())
         .with("version", VERSION)
         .with("key", KEY)
+        .with("row_key", table.rowKey())
+        .with("event_key", table.eventKey())
         .with(
             "events",
-            "normalized_events PREWHERE source = {source:String} AND " + table.typeCondition())
-        .bind("source", table.source())
+            "normalized_events PREWHERE %s AND %s"
+                .formatted(table.sourceCondition(), table.typeCondition()))
         .bind("revision", table.revision());
   }
 }

@@ -1,52 +1,62 @@
 package dev.hookline.schema.typed;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /** Guesses a {@link TypedTableFile} from the latest payloads. It has their keys, but no value. */
 public final class TypedTableDraft {
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MAX_COLUMNS = 100;
-  private static final int MAX_FIELDS = 10_000;
-  private static final int MAX_DEPTH = 8;
+  private static final int MAX_LISTED_FIELDS = 200;
 
   /** Leaves room for a prefix and a number. */
   private static final int MAX_NAME_LENGTH = 54;
 
-  /** The subquery sorts no payloads. */
-  private static final String SAMPLE =
-      """
-      SELECT toValidUTF8(ifNull(payload, '')) AS json FROM normalized_events
-      PREWHERE (org, source, event_type, payload_time, event_id) IN (
-          SELECT org, source, event_type, payload_time, event_id FROM normalized_events
-          WHERE source = {source:String} AND NOT payload.null
-              AND (empty({types:Array(String)}) OR event_type IN {types:Array(String)})
-          ORDER BY received_at DESC LIMIT 1000)
-      LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 64""";
+  private static final Pattern DELETING_TYPE =
+      Pattern.compile("(?i)(^|[^a-z])(deleted?|destroy(ed)?)$");
 
-  private static final class Field {
-    final Set<ValueKind> kinds = EnumSet.noneOf(ValueKind.class);
-    int values;
+  /** The path of an id within the envelopes that senders put around an object. */
+  private static final Pattern WRAPPED_ID =
+      Pattern.compile("((data|object|payload|resource|entity)\\.)+id");
+
+  /** Why a field is only a comment. */
+  private enum Omission {
+    PERSONAL("May be personal data. Every analyst reads the table, so add only what you need:"),
+    ONLY_NULL("Only null or empty so far, so the type is a guess:"),
+    COPY("Copies of other columns, in these payloads:"),
+    NO_ROOM("Over the limit of " + MAX_COLUMNS + " columns:");
+
+    final String heading;
+
+    Omission(String heading) {
+      this.heading = heading;
+    }
   }
 
-  private final Map<String, Field> fields = new LinkedHashMap<>();
-  private int payloads;
-  private boolean isIncomplete;
+  private final PayloadSample sample;
+  private final List<SampledField> fields;
+  private final Optional<SampledField> key;
+  private final Map<SampledField, Omission> omissions = new HashMap<>();
+  private final Map<SampledField, String> names = new HashMap<>();
+  private final StringJoiner lines = new StringJoiner("\n");
 
-  private TypedTableDraft() {}
+  private TypedTableDraft(PayloadSample sample) {
+    this.sample = sample;
+    this.fields = sample.fields();
+    this.key = findKey();
+    chooseColumns();
+  }
 
   /**
    * Returns the file's text.
@@ -55,78 +65,151 @@ public final class TypedTableDraft {
    * @throws HooklineException if no payload has a field
    */
   public static String of(ClickHouseClient auditor, String source, List<String> types) {
-    TypedTableDraft draft = new TypedTableDraft();
-    Sql sample = Sql.of(SAMPLE).bind("source", source).bind("types", types);
-    auditor.forEach(sample, String.class, draft::addPayload);
-    draft.fields.values().removeIf(field -> field.kinds.equals(Set.of(ValueKind.OBJECT)));
-    if (draft.fields.isEmpty()) {
+    PayloadSample sample = PayloadSample.read(auditor, source, types);
+    if (sample.fields().isEmpty()) {
       throw HooklineException.error(
           "no stored event of %s%s has a payload with a field; send an event, or see what is stored: hookline query 'SELECT DISTINCT source, event_type FROM v_events'"
               .formatted(source, types.isEmpty() ? "" : " with a type in " + types));
     }
-    return draft.yaml(source, types);
+    return new TypedTableDraft(sample).yaml(source, types);
   }
 
-  private void addPayload(String payload) {
-    try {
-      addFields("", JSON.readTree(payload), 1);
-      payloads++;
-    } catch (JsonProcessingException e) {
-      isIncomplete = true;
-    }
+  /** Takes the id in a known envelope, or else the id of the object that has the most fields. */
+  private Optional<SampledField> findKey() {
+    Comparator<SampledField> byEnvelope =
+        Comparator.comparing(id -> WRAPPED_ID.matcher(id.path).matches() ? id.keys.size() : 0);
+    return fields.stream()
+        .filter(field -> field.key().equals("id") && field.kinds.equals(Set.of(ValueKind.TEXT)))
+        .filter(id -> !id.isArray() && !id.isEventId())
+        .filter(id -> WRAPPED_ID.matcher(id.path).matches() || siblings(id) * 2 > fields.size())
+        .max(byEnvelope.thenComparing(this::siblings));
   }
 
-  private void addFields(String parent, JsonNode object, int depth) {
-    for (Map.Entry<String, JsonNode> member : object.properties()) {
-      String key = member.getKey();
-      String dot = parent.isEmpty() ? "" : ".";
-      String path = parent + (key.matches("[\\w-]+") ? dot + key : "[\"" + key + "\"]");
-      boolean isValid =
-          key.matches("[^\"\\p{C}\\p{Zl}\\p{Zp}]+") && path.length() <= PayloadSql.MAX_PATH_LENGTH;
-      boolean hasRoom = fields.size() < MAX_FIELDS || fields.containsKey(path);
-      if (!isValid || !hasRoom || depth > MAX_DEPTH) {
-        isIncomplete = true;
-        continue;
+  private long siblings(SampledField id) {
+    return fields.stream().filter(field -> field.path.startsWith(parentOf(id))).count();
+  }
+
+  private static String parentOf(SampledField id) {
+    return id.path.substring(0, id.path.length() - "id".length());
+  }
+
+  /** The key comes first, then the line items, the least nested fields and the most frequent. */
+  private void chooseColumns() {
+    Comparator<SampledField> byImportance =
+        Comparator.<SampledField, Boolean>comparing(field -> !key.equals(Optional.of(field)))
+            .thenComparing(field -> field.keys.size() - (field.isLineItem() ? 1 : 0))
+            .thenComparing(field -> -Math.min(field.values, sample.payloads));
+    List<SampledField> chosen = new ArrayList<>();
+    Set<String> taken = new HashSet<>(TypedTableFile.EVENT_COLUMNS);
+    List<SampledField> sorted = fields.stream().sorted(byImportance).toList();
+    for (SampledField field : sorted) {
+      if (key.equals(Optional.of(field))) {
+        chosen.add(field);
+      } else if (field.mayBePersonal()) {
+        omissions.put(field, Omission.PERSONAL);
+      } else if (field.values == 0) {
+        omissions.put(field, Omission.ONLY_NULL);
+      } else if (field.isEventId()
+          || field.isEventType()
+          || chosen.stream().anyMatch(field::isCopyOf)) {
+        omissions.put(field, Omission.COPY);
+      } else if (chosen.size() == MAX_COLUMNS) {
+        omissions.put(field, Omission.NO_ROOM);
+      } else {
+        chosen.add(field);
       }
-      Field field = fields.computeIfAbsent(path, any -> new Field());
-      if (!member.getValue().isNull()) {
-        field.kinds.add(ValueKind.of(key, member.getValue()));
-        field.values++;
-      }
-      addFields(path, member.getValue(), depth + 1);
     }
+    // A file needs a column.
+    if (chosen.isEmpty()) {
+      omissions.remove(
+          sorted.stream().min(Comparator.comparing(SampledField::mayBePersonal)).orElseThrow());
+    }
+    // The object's own fields get the short names.
+    String object = key.map(TypedTableDraft::parentOf).orElse("");
+    sorted.stream()
+        .sorted(
+            Comparator.<SampledField, Boolean>comparing(omissions::containsKey)
+                .thenComparing(field -> !field.path.startsWith(object)))
+        .forEach(field -> names.put(field, addName(field.path, object, taken)));
   }
 
   private String yaml(String source, List<String> types) {
-    StringJoiner lines = new StringJoiner("\n");
-    lines.add("# A draft. Payloads read: %d. See docs/read/typed-tables.md.".formatted(payloads));
-    lines.add("# Every analyst reads these columns: remove those that you do not need.");
-    lines.add("# An erasure sets a String to NULL. Add 'keep: true' to those that you group by.");
-    if (isIncomplete || fields.size() > MAX_COLUMNS) {
-      lines.add("# Some fields are left out: unreadable, or not among the 100 most frequent.");
-    }
+    lines.add(
+        "# A draft from %s. See docs/read/typed-tables.md."
+            .formatted(Numbers.count(sample.payloads, "payload")));
+    lines.add(
+        "# Every analyst reads these columns. An erasure sets a String to NULL, unless it has 'keep: true'.");
     lines.add("source: " + source);
     if (!types.isEmpty()) {
-      lines.add("types: " + types.stream().map(TypedTableDraft::quote).toList());
+      lines.add("types: " + types.stream().map(YamlText::quote).toList());
     }
+    addKey();
     lines.add("columns:");
-    List<String> paths =
-        fields.keySet().stream()
-            .sorted(Comparator.comparingInt(path -> -fields.get(path).values))
-            .limit(MAX_COLUMNS)
-            .toList();
-    Set<String> names = new HashSet<>(TypedTableFile.EVENT_COLUMNS);
-    for (String path : paths) {
-      String type = ValueKind.columnType(fields.get(path).kinds);
+    fields.stream()
+        .filter(field -> !omissions.containsKey(field))
+        .forEach(field -> lines.add("  " + column(field)));
+    for (Omission omission : Omission.values()) {
+      addComments(
+          omission.heading,
+          fields.stream()
+              .filter(field -> omissions.get(field) == omission)
+              .map(this::column)
+              .toList());
+    }
+    addComments("Left out, because a path has at most one *:", List.copyOf(sample.nestedArrays));
+    if (sample.isIncomplete) {
       lines.add(
-          "  %s: {path: %s, type: %s}".formatted(addName(path, names), quote(path), quote(type)));
+          "\n  # Some payloads or fields are left out, because they are unreadable or nested too deeply.");
     }
     return lines.toString();
   }
 
-  /** Returns a valid column name that was not yet in {@code names}. */
-  private static String addName(String path, Set<String> names) {
-    String words = path.replaceAll("[\\W_]+", "_");
+  private void addKey() {
+    if (key.isEmpty()) {
+      lines.add("# key: [COLUMN]    # the id of an object, which adds the view NAME_current");
+      return;
+    }
+    lines.add(
+        "key: [%s]    # adds the view NAME_current, with the newest row of each object"
+            .formatted(names.get(key.get())));
+    List<String> deleting =
+        sample.eventTypes.stream()
+            .filter(DELETING_TYPE.asPredicate())
+            .map(YamlText::quote)
+            .toList();
+    lines.add(
+        deleting.isEmpty()
+            ? "# deletedBy: [TYPE]    # the event types that delete an object; none has arrived yet"
+            : "deletedBy: " + deleting);
+  }
+
+  private void addComments(String heading, List<String> entries) {
+    if (!entries.isEmpty()) {
+      lines.add("\n  # " + heading);
+      entries.stream().limit(MAX_LISTED_FIELDS).forEach(entry -> lines.add("  # " + entry));
+    }
+    if (entries.size() > MAX_LISTED_FIELDS) {
+      lines.add("  # and %d more".formatted(entries.size() - MAX_LISTED_FIELDS));
+    }
+  }
+
+  private String column(SampledField field) {
+    boolean keep =
+        key.equals(Optional.of(field))
+            || (field.values > 0 && field.isKept() && !field.mayBePersonal());
+    return "%s: {path: %s, type: %s%s}%s"
+        .formatted(
+            names.get(field),
+            YamlText.quote(field.path),
+            YamlText.quote(ValueKind.columnType(field.kinds)),
+            keep ? ", keep: true" : "",
+            field.lacksOffset() ? "    # has no offset: add timeZone, unless it is UTC" : "");
+  }
+
+  /** Returns a valid column name that was not yet in {@code taken}, without the object's path. */
+  private static String addName(String path, String object, Set<String> taken) {
+    String relative = path.startsWith(object) ? path.substring(object.length()) : path;
+    String words = relative.replaceAll("[\\W_]+", "_");
     String tail = words.substring(Math.max(0, words.length() - MAX_NAME_LENGTH));
     String base = tail.replaceAll("^_|_$", "");
     // In a query, these words would be constants.
@@ -134,14 +217,9 @@ public final class TypedTableDraft {
       base = "field_" + base;
     }
     String name = base;
-    for (int number = 2; !names.add(name); number++) {
+    for (int number = 2; !taken.add(name); number++) {
       name = base + "_" + number;
     }
     return name;
-  }
-
-  private static String quote(String text) {
-    boolean isPlain = text.matches("\\w[\\w.-]*") && !text.equalsIgnoreCase("null");
-    return isPlain ? text : TextNode.valueOf(text.replace("${", "$${")).toString();
   }
 }

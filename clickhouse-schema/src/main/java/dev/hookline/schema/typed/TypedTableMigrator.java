@@ -1,45 +1,58 @@
 package dev.hookline.schema.typed;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.internal.ClusterDdl;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Makes a typed table and its view match their file. A typed table can be the only copy of its
+ * Makes a typed table and its views match their file. A typed table can be the only copy of its
  * values, so nothing is ever dropped. A run that was killed can be repeated.
  */
 public final class TypedTableMigrator {
   private static final Duration FILL_TIME = Duration.ofSeconds(30);
   private static final Duration PAGE_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The key and the partitions are those of normalized_events. */
+  /** The partitions are those of normalized_events, and the key has the same columns. */
   private static final String CREATE_TABLE =
       """
       CREATE TABLE IF NOT EXISTS %s (
           org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
+          other_source LowCardinality(String),
           event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), version UInt128, readable Bool, %s,
           INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
           INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
-      ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time) ORDER BY (org, event_type, payload_time, event_id)
+      ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
+      PRIMARY KEY (org, event_type, payload_time, event_id) ORDER BY (org, event_type, payload_time, event_id, other_source)
       SETTINGS enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
           merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0
       COMMENT %s""";
 
-  /** The view needs no definer, because its readers may read the stored table. */
-  private static final String CREATE_VIEW =
+  /** ClickHouse can extend a sorting key only by a column that the same statement adds. */
+  private static final String ADD_OTHER_SOURCE =
       """
-      CREATE OR REPLACE VIEW %s SQL SECURITY INVOKER
-      AS (SELECT org, event_id, event_type, event_time, %s FROM %s AS _stored FINAL WHERE %s) COMMENT '%s'""";
+      ALTER TABLE %s ADD COLUMN IF NOT EXISTS other_source LowCardinality(String),
+          MODIFY ORDER BY (org, event_type, payload_time, event_id, other_source)""";
+
+  private static final String INDEX_KEY =
+      "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
+
+  private static final String CREATE_VIEW =
+      "CREATE OR REPLACE VIEW %s SQL SECURITY INVOKER AS (%s) COMMENT '%s'";
 
   private static final String VIEW_COMMENT = "Typed table of Hookline, revision ";
+  private static final String CURRENT_COMMENT = "Current state of a typed table of Hookline";
 
   private static final String VIEWS_WITH_DEFINER =
       """
@@ -75,7 +88,7 @@ public final class TypedTableMigrator {
       }
       TypedTable table = old.get().withRevision(old.get().revision() + 1);
       writeDefinition(table);
-      createView(table);
+      createViews(table);
       report.accept("upgraded " + view(name) + "; the worker reads its payloads again");
     }
   }
@@ -83,53 +96,66 @@ public final class TypedTableMigrator {
   /**
    * Creates or changes a table, and fills it for up to 30 s. The worker does the rest.
    *
-   * @throws HooklineException if the change would hide values, or if ClickHouse fails
+   * @throws HooklineException if the change would lose values, or if ClickHouse fails
    */
   public void apply(String name, TypedTableFile file) {
-    Optional<String> viewComment = viewComment(name);
-    if (viewComment.filter(comment -> !comment.startsWith(VIEW_COMMENT)).isPresent()) {
-      throw HooklineException.error(view(name) + " exists, and is no typed table; rename the file");
+    TypedTable wanted = file.toTable(name, System.currentTimeMillis());
+    requireOwnView(name, VIEW_COMMENT, "rename the file");
+    if (!file.key().isEmpty()) {
+      requireOwnView(
+          name + TypedTable.CURRENT, CURRENT_COMMENT, "rename one of the two, or remove 'key'");
     }
-    List<TypedColumn> columns = new ArrayList<>();
-    file.columns()
-        .forEach(
-            (key, column) ->
-                columns.add(
-                    new TypedColumn(
-                        key, column.path(), column.type(), column.keep(), /* removed= */ false)));
-    TypedTable wanted =
-        new TypedTable(
-            name,
-            file.source(),
-            file.types().orElse(List.of()),
-            columns,
-            System.currentTimeMillis());
+    requireKnownTimeZones(wanted);
     Optional<TypedTable> old = find(name);
     old.ifPresentOrElse(table -> change(table, wanted), () -> create(wanted));
-
     TypedTable table =
         find(name)
             .orElseThrow(
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
-    if (!viewComment.equals(Optional.of(VIEW_COMMENT + table.revision()))) {
-      createView(table);
-      report.accept((old.isEmpty() ? "created " : "changed ") + view(name) + fill(table));
+    if (!hasViews(table)) {
+      indexKey(table);
+      createViews(table);
+      String views = view(name) + (hasKey(table) ? " and " + view(name + TypedTable.CURRENT) : "");
+      report.accept((old.isEmpty() ? "created " : "changed ") + views);
+      fill(table).forEach(gap -> report.accept("  " + name + ": " + gap));
     }
   }
 
-  /** Says how to drop a table that has no file. It also creates the view, which no backup has. */
+  /** Says how to drop a table that has no file. It also creates the views, which no backup has. */
   public void keep(TypedTable table) {
     if (viewComment(table.name()).isEmpty()) {
-      createView(table);
+      createViews(table);
+    }
+    StringJoiner drop = new StringJoiner("; ");
+    drop.add(onCluster("DROP TABLE IF EXISTS " + stored(table)));
+    drop.add(onCluster("DROP VIEW IF EXISTS " + view(table.name())));
+    if (hasCurrentView(table)) {
+      drop.add(onCluster("DROP VIEW IF EXISTS " + view(table.name() + TypedTable.CURRENT)));
     }
     report.accept(
-        "kept %s, which has no file, and is still filled; to delete it: %s; %s"
-            .formatted(
-                view(table.name()),
-                onCluster("DROP TABLE IF EXISTS " + stored(table)),
-                onCluster("DROP VIEW IF EXISTS " + view(table.name()))));
+        "kept %s, which has no file, and is still filled; to delete it: %s"
+            .formatted(view(table.name()), drop));
+  }
+
+  private void requireOwnView(String name, String comment, String advice) {
+    if (viewComment(name).filter(found -> !found.startsWith(comment)).isPresent()) {
+      throw HooklineException.error(view(name) + " exists, and is another table; " + advice);
+    }
+  }
+
+  /** ClickHouse has a tz database of its own. With an unknown zone, each insert would fail. */
+  private void requireKnownTimeZones(TypedTable table) {
+    for (TypedColumn column : table.columns()) {
+      Sql known = Sql.of("SELECT time_zone FROM system.time_zones WHERE time_zone = {zone:String}");
+      if (!column.timeZone().equals(TypedColumn.UTC)
+          && client.strings(known.bind("zone", column.timeZone())).isEmpty()) {
+        throw HooklineException.error(
+            "columns.%s.timeZone: ClickHouse does not know %s; see system.time_zones"
+                .formatted(column.name(), column.timeZone()));
+      }
+    }
   }
 
   private void create(TypedTable table) {
@@ -139,27 +165,28 @@ public final class TypedTableMigrator {
   }
 
   private void change(TypedTable old, TypedTable wanted) {
-    if (!old.source().equals(wanted.source()) && hasRow(stored(old))) {
-      throw HooklineException.error(
-          "source: the table has events of %s; for another source, write another file"
-              .formatted(old.source()));
+    TypedTableChange change = new TypedTableChange(client.withTimeout(PAGE_TIMEOUT), old, wanted);
+    change.requireNoLoss();
+    TypedTable table = change.result();
+    for (TypedColumn column : change.removedColumns()) {
+      report.accept(
+          "kept the column %s %s, which %s.yaml no longer has; to delete it: %s"
+              .formatted(
+                  column.name(),
+                  column.displayType(),
+                  table.name(),
+                  onCluster(
+                      "ALTER TABLE %s DROP COLUMN %s"
+                          .formatted(stored(table), column.storedName()))));
     }
-    List<String> storedNames = TypedTables.storedColumns(client, old);
-    List<String> wantedNames = wanted.columns().stream().map(TypedColumn::storedName).toList();
-    List<TypedColumn> columns = new ArrayList<>(wanted.columns());
-    for (TypedColumn column : old.columns()) {
-      if (!wantedNames.contains(column.storedName()) && storedNames.contains(column.storedName())) {
-        keepRemoved(column, wanted);
-        columns.add(column.asRemoved());
-      }
-    }
-    TypedTable unrevised =
-        new TypedTable(old.name(), wanted.source(), wanted.types(), columns, old.revision());
-    if (unrevised.equals(old) && storedNames.containsAll(wantedNames)) {
+    if (table.equals(old)) {
       return;
     }
-    TypedTable table = unrevised.withRevision(Math.max(old.revision() + 1, wanted.revision()));
     // The columns come first, because the worker follows the comment.
+    if (table.hasOtherSources()
+        && !TypedTables.storedColumns(client, old).contains("other_source")) {
+      execute(ADD_OTHER_SOURCE.formatted(stored(table)));
+    }
     execute(
         "ALTER TABLE %s %s"
             .formatted(stored(table), declarations("ADD COLUMN IF NOT EXISTS ", table)));
@@ -173,67 +200,84 @@ public final class TypedTableMigrator {
   }
 
   /**
-   * A new type is a new column. Under the old name, its sums would shrink by the removed payloads.
+   * Gives each column of the key a skip index, so that a query for one object reads few rows. An
+   * index that is no longer needed would keep the user from dropping its column.
    */
-  private void keepRemoved(TypedColumn column, TypedTable wanted) {
-    boolean hasNewType =
-        !column.removed()
-            && wanted.columns().stream().anyMatch(other -> other.name().equals(column.name()));
-    if (hasNewType && hasRemovedPayloads(wanted)) {
-      throw HooklineException.error(
-          "columns.%s.type: some payloads are gone, so their values cannot be read again; keep %s, and add a column of another name"
-              .formatted(column.name(), column.type()));
+  private void indexKey(TypedTable table) {
+    String definition =
+        client.one(
+            Sql.of(
+                    "SELECT create_table_query FROM system.tables WHERE database = currentDatabase() AND name = {name:String}")
+                .bind("name", table.storedName()),
+            String.class);
+    for (TypedColumn column : table.columns()) {
+      String index = "by_" + column.storedName();
+      boolean isNeeded =
+          !column.removed()
+              && table.state().key().contains(column.name())
+              && column.type().matches("String|U?Int\\d+");
+      boolean exists = definition.contains("INDEX " + index + " ");
+      if (isNeeded && !exists) {
+        execute(INDEX_KEY.formatted(stored(table), index, column.storedName()));
+      } else if (exists && !isNeeded) {
+        execute("ALTER TABLE %s DROP INDEX IF EXISTS %s".formatted(stored(table), index));
+      }
     }
-    report.accept(
-        "kept the column %s %s, which %s.yaml no longer has; to delete it: %s"
-            .formatted(
-                column.name(),
-                column.type(),
-                wanted.name(),
-                onCluster(
-                    "ALTER TABLE %s DROP COLUMN %s"
-                        .formatted(stored(wanted), column.storedName()))));
   }
 
-  private boolean hasRemovedPayloads(TypedTable table) {
-    return hasRow(
-        "normalized_events WHERE source = %s AND %s AND (payload_expired OR erased)"
-            .formatted(Literals.of(table.source()), table.typeCondition()));
+  private boolean hasViews(TypedTable table) {
+    return viewComment(table.name()).equals(Optional.of(commentOfView(table)))
+        && hasCurrentView(table) == hasKey(table);
   }
 
-  private void createView(TypedTable table) {
-    String columns =
-        table.columns().stream()
-            .filter(column -> !column.removed())
-            .map(column -> "_stored.%s AS `%s`".formatted(column.storedName(), column.name()))
-            .collect(Collectors.joining(", "));
+  private boolean hasCurrentView(TypedTable table) {
+    return viewComment(table.name() + TypedTable.CURRENT).equals(Optional.of(CURRENT_COMMENT));
+  }
+
+  private static boolean hasKey(TypedTable table) {
+    return !table.state().key().isEmpty();
+  }
+
+  private static String commentOfView(TypedTable table) {
+    String checksum = ContentHash.of(TypedTables.comment(table).getBytes(UTF_8));
+    return VIEW_COMMENT + table.revision() + ", checksum " + checksum;
+  }
+
+  /** The view of the events comes last, because its comment says that both are up to date. */
+  private void createViews(TypedTable table) {
+    TypedViews queries = new TypedViews(client.database(), table);
+    String current = view(table.name() + TypedTable.CURRENT);
     execute("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
-    execute(
-        CREATE_VIEW.formatted(
-            view(table.name()),
-            columns,
-            stored(table),
-            table.typeCondition(),
-            VIEW_COMMENT + table.revision()));
+    if (hasKey(table)) {
+      execute(CREATE_VIEW.formatted(current, queries.current(), CURRENT_COMMENT));
+    } else if (hasCurrentView(table)) {
+      execute("DROP VIEW IF EXISTS " + current);
+    }
+    execute(CREATE_VIEW.formatted(view(table.name()), queries.events(), commentOfView(table)));
   }
 
-  /** Returns what the user must know about the rows, or an empty string. */
-  private String fill(TypedTable table) {
+  /** Returns what the user must know about the rows. */
+  private List<String> fill(TypedTable table) {
+    ClickHouseClient patient = client.withTimeout(PAGE_TIMEOUT);
     EventPosition position = EventPosition.read(client);
-    TypedTableFiller filler =
-        new TypedTableFiller(client.withTimeout(PAGE_TIMEOUT), table, position);
+    TypedTableFiller filler = new TypedTableFiller(patient, table, position);
     filler.fill(position, FILL_TIME);
     if (filler.isIncomplete()) {
-      return "; the worker is still adding older events, see 'hookline status'";
-    } else if (!hasRow(stored(table))) {
-      return "; it is empty, because v_events has no event of its source and types yet";
+      return List.of("the worker is still adding older events, see 'hookline status'");
     }
-    return hasRemovedPayloads(table) ? "; new columns are NULL where the payload is gone" : "";
+    List<String> gaps = new ArrayList<>(TypedTableGaps.describe(patient, table));
+    String withoutPayload =
+        "SELECT org FROM normalized_events WHERE %s AND %s AND (payload_expired OR erased) LIMIT 1"
+            .formatted(table.sourceCondition(), table.typeCondition());
+    if (!client.strings(Sql.of(withoutPayload)).isEmpty()) {
+      gaps.add("where the payload is gone, a row keeps its values, and new columns are NULL");
+    }
+    return gaps;
   }
 
   private static String declarations(String prefix, TypedTable table) {
     return table.columns().stream()
-        .map(column -> prefix + column.storedName() + " " + ColumnTypes.storedType(column.type()))
+        .map(column -> prefix + column.storedName() + " " + column.storedType())
         .collect(Collectors.joining(", "));
   }
 
@@ -245,10 +289,6 @@ public final class TypedTableMigrator {
     String comment =
         "SELECT comment FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
     return client.strings(Sql.of(comment).bind("name", name)).stream().findAny();
-  }
-
-  private boolean hasRow(String rows) {
-    return !client.strings(Sql.of("SELECT org FROM " + rows + " LIMIT 1")).isEmpty();
   }
 
   private String stored(TypedTable table) {

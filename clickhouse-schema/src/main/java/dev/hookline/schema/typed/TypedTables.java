@@ -1,6 +1,7 @@
 package dev.hookline.schema.typed;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -8,12 +9,16 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The typed tables that a database has. */
 public final class TypedTables {
   private static final String COMMENT_PREFIX = "Typed table of Hookline: ";
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY);
 
   /** A copy of a table has the same comment, but another name. */
   private static final String DEFINITIONS =
@@ -66,15 +71,60 @@ public final class TypedTables {
         .formatted(table.name(), cause.getMessage());
   }
 
+  /**
+   * Says how the rows of a backup fit into a live table, whose file may have changed since then.
+   *
+   * @param staged the backup's table, under any name
+   * @return SQL on {@code staged} for each column of {@code live} that the definitions decide;
+   *     empty unless both are typed tables
+   */
+  public static Map<String, String> restoredValues(
+      ClickHouseClient client, String staged, String live) {
+    Optional<TypedTable> backup = definitionOf(client, staged);
+    Optional<TypedTable> table = definitionOf(client, live);
+    if (backup.isEmpty() || table.isEmpty()) {
+      return Map.of();
+    }
+    List<String> stagedNames = columnsOf(client, staged);
+    Map<TypedColumn, TypedColumn> matches =
+        ColumnMatcher.match(
+            backup.get().columns().stream()
+                .filter(column -> stagedNames.contains(column.storedName()))
+                .toList(),
+            table.get().columns());
+    Map<String, String> values = new HashMap<>();
+    values.put("other_source", table.get().otherSource(backup.get().rowSource()));
+    for (TypedColumn column : table.get().columns()) {
+      String none = column.array() ? "[]" : "NULL";
+      values.put(
+          column.storedName(),
+          matches.containsKey(column) ? matches.get(column).storedName() : none);
+    }
+    return values;
+  }
+
+  private static Optional<TypedTable> definitionOf(ClickHouseClient client, String table) {
+    String comments =
+        "SELECT comment FROM system.tables WHERE database = currentDatabase() AND name = {table:String}";
+    return client.strings(Sql.of(comments).bind("table", table)).stream()
+        .filter(comment -> comment.startsWith(COMMENT_PREFIX))
+        .map(comment -> parse(comment.substring(COMMENT_PREFIX.length())))
+        .findAny();
+  }
+
   static String comment(TypedTable table) {
     return COMMENT_PREFIX + JSON.valueToTree(table);
   }
 
   /** Returns the names of all columns that the stored table has now. */
   public static List<String> storedColumns(ClickHouseClient client, TypedTable table) {
+    return columnsOf(client, table.storedName());
+  }
+
+  private static List<String> columnsOf(ClickHouseClient client, String table) {
     String names =
         "SELECT name FROM system.columns WHERE database = currentDatabase() AND table = {table:String}";
-    return client.strings(Sql.of(names).bind("table", table.storedName()));
+    return client.strings(Sql.of(names).bind("table", table));
   }
 
   private static TypedTable parse(String definition) {

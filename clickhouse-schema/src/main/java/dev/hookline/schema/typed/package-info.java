@@ -1,8 +1,9 @@
 /**
  * Typed tables: one row for each event of a source, with values from its payload.
  *
- * <p>{@code TypedTableMigrator} turns a {@code TypedTableFile} into a table and its view. The
- * worker's {@code TypedTableFiller} finds the new events, and {@code TypedRows} inserts their rows.
+ * <p>{@code TypedTableMigrator} turns a {@code TypedTableFile} into a table and its views. The
+ * worker's {@code TypedTableFiller} finds the new events, and {@code TypedRowWriter} inserts their
+ * rows.
  */
 @NullMarked
 package dev.hookline.schema.typed;

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 
 /** The source {@code custom-shop}, with its typed table {@code orders}. */
@@ -50,6 +51,34 @@ public record Shop(ClickHouseClient writer, Path folder) {
     return lines.toString();
   }
 
+  /**
+   * Stores an event of a source, with its time and its time of receipt in seconds of March 2024.
+   */
+  public void store(
+      String source, String type, String id, int second, int received, String payload) {
+    String insert =
+        """
+        INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time, received_at, version, payload, ingest_block)
+        SELECT 'acme', {source:String}, {type:String}, {id:String}, toDateTime('2024-03-02') + {second:Int32} AS time, time,
+            toDateTime('2024-03-02') + {received:Int32}, toUInt64(1000000 - {received:Int32}), {payload:String}, generateUUIDv7()""";
+    writer.execute(
+        Sql.of(insert)
+            .bindAll(
+                Map.of(
+                    "source",
+                    source,
+                    "type",
+                    type,
+                    "id",
+                    id,
+                    "second",
+                    second,
+                    "received",
+                    received,
+                    "payload",
+                    payload)));
+  }
+
   /** Stores an event of March 2024, as the job does. */
   public void store(String id, String payload) {
     String insert =
@@ -84,6 +113,12 @@ public record Shop(ClickHouseClient writer, Path folder) {
   public List<String> read(String columns) {
     return run(
         "SELECT %s FROM %s_own.orders ORDER BY event_id".formatted(columns, writer.database()));
+  }
+
+  /** Returns the current state by the column {@code id}, with spaces between the columns. */
+  public List<String> current(String columns) {
+    return run(
+        "SELECT %s FROM %s_own.orders_current ORDER BY id".formatted(columns, writer.database()));
   }
 
   public List<String> run(String sql) {

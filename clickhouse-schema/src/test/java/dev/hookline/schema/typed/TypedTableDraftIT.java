@@ -54,13 +54,49 @@ class TypedTableDraftIT {
     shop.fill();
 
     assertThat(draft).contains("left out").doesNotContain("secret", "nested:");
-    for (String text : List.of("odd", "zip", "none", "user_id", "lines", "huge")) {
+    for (String text : List.of("odd", "zip", "none", "user_id", "huge")) {
       assertThat(draft).contains(text + ", type: String");
     }
     assertThat(
             shop.run(
                 "SELECT sum(whole), sum(mixed), sum(price), sum(tiny), max(nested_at), sum(nested_ok) FROM migrated_own.orders"))
         .containsExactly("1.25 2.5 0.3 1e-12 2026-03-02 09:00:00.000 1");
+  }
+
+  @Test
+  void anInvoiceGetsItsKeyItsLinesAndItsTimesButNoPersonalData() throws IOException {
+    String invoice =
+        """
+        {"id": "%s", "request": {"id": "req_1"}, "data": {"object": {"id": "in_1", "status": "open", "currency": "eur",
+          "customer": "cus_A1", "customer_email": "a@example.org", "billing_address": {"state": "CA"}, "contact": "b@example.org",
+          "paid_at": 1772442000, "amount": 1772442000, "tax": null, "total": "12.50",
+          "total_set": {"shop_money": {"amount": "12.50", "currency_code": "eur"}},
+          "lines": {"data": [{"name": "Tea", "sku": "A", "price": "2.50", "taxes": [{"rate": 1}]}]}}}}""";
+    shop.store("custom-shop", "invoice.paid", "e1", 0, 0, invoice.formatted("e1"));
+    shop.store(
+        "custom-shop",
+        "invoice.deleted",
+        "e2",
+        1,
+        1,
+        "{\"id\": \"e2\", \"data\": {\"object\": {\"id\": \"in_2\"}}}");
+
+    String draft = applyDraft();
+
+    assertThat(draft)
+        .contains(
+            "\ndeletedBy: [invoice.deleted]",
+            "  status: {path: data.object.status, type: String, keep: true}",
+            "  customer: {path: data.object.customer, type: String, keep: true}",
+            "# customer_email:",
+            "# billing_address_state:",
+            "# contact:",
+            "# tax:",
+            "# total_set_shop_money_amount:",
+            "# total_set_shop_money_currency_code:",
+            "# data.object.lines.data.*.taxes");
+    assertThat(shop.current("id, paid_at, amount, lines_data_name, lines_data_price"))
+        .containsExactly("in_1 2026-03-02 09:00:00.000 1772442000 ['Tea'] [2.5]");
   }
 
   @Test
@@ -91,8 +127,7 @@ class TypedTableDraftIT {
     shop.store("a", payload.toString());
     shop.store("b", "{\"f149\": " + value + "}");
 
-    assertThat(applyDraft()).contains("left out");
-
+    assertThat(applyDraft()).contains("Over the limit", "# f148:");
     assertThat(shop.read("f149")).hasSize(2).doesNotContain("NULL");
   }
 
@@ -106,7 +141,10 @@ class TypedTableDraftIT {
 
   private String applyDraft() throws IOException {
     String draft = TypedTableDraft.of(shop.writer(), "custom-shop", List.of());
-    assertThat(shop.apply(draft)).as(draft).isEqualTo("created migrated_own.orders");
+    assertThat(shop.apply(draft))
+        .as(draft)
+        .startsWith("created migrated_own.orders")
+        .doesNotContain("NULL");
     return draft;
   }
 }

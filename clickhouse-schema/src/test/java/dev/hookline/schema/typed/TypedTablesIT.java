@@ -113,7 +113,7 @@ class TypedTablesIT {
       shop.store("e%02d".formatted(i), "{\"v\": %s, \"cents\": 7}".formatted(cases.get(i)[1]));
     }
 
-    assertThat(shop.apply(file.toString())).isEqualTo("changed migrated_own.orders");
+    assertThat(shop.apply(file.toString())).startsWith("changed migrated_own.orders");
 
     List<String> converted = new ArrayList<>();
     for (int i = 0; i < cases.size(); i++) {
@@ -195,6 +195,111 @@ class TypedTablesIT {
   }
 
   @Test
+  void arraysPairUpAndTheFirstPathWithAValueCounts() throws IOException {
+    shop.store(
+        "e1",
+        "{\"l\": [{\"n\": 1, \"s\": \"a\"}, {\"m\": \"2\"}, null, 7], \"t\": [\"x\", 1], \"a\": \"no\", \"b\": 5}");
+    shop.store("e2", "{\"l\": [], \"old\": [{\"n\": 3}], \"t\": {\"*\": 4}, \"a\": 6, \"b\": 5}");
+
+    shop.apply(
+        """
+        source: custom-shop
+        columns:
+          n: {path: [l.*.n, l.*.m, old.*.n], type: Int64}
+          s: {path: ["l[*].s", old.*.s], type: String}
+          t: {path: t.*, type: String}
+          star: {path: 't["*"]', type: Int64}
+          a: {path: [a, b], type: Int64}
+        """);
+
+    assertThat(shop.read("n, s, t, star, a"))
+        .containsExactly(
+            "[1,2,NULL,NULL] ['a',NULL,NULL,NULL] ['x','1'] NULL 5", "[3] [NULL] [] 4 6");
+  }
+
+  @Test
+  void aTimeZoneAppliesOnlyToATimeWithoutAnOffset() throws IOException {
+    shop.store("e1", "{\"at\": \"2026-06-24 03:00:00\"}");
+    shop.store("e2", "{\"at\": \"2026-06-23T18:00:00Z\"}");
+    shop.store("e3", "{\"at\": 1782237600}");
+
+    shop.apply(
+        Shop.FILE
+            + "  at: {path: at, type: DateTime, timeZone: Asia/Tokyo}\n"
+            + "  day: {path: at, type: Date, timeZone: Asia/Tokyo}");
+
+    assertThat(shop.read("at, day")).hasSize(3).containsOnly("2026-06-23 18:00:00 2026-06-24");
+  }
+
+  @Test
+  void aChangeThatWouldTurnValuesIntoNullIsRefusedWithTheWayOut() throws IOException {
+    shop.store(
+        "e1", "{\"cents\": 7, \"street\": \"Elm\", \"l\": [{\"n\": 1}, {\"n\": 2, \"m\": 2}]}");
+    shop.store("e2", "{\"total\": 5, \"street\": \"1\"}");
+    String file = Shop.FILE + "  n: {path: l.*.n, type: Int64}\n";
+    assertThat(shop.apply(file)).contains("NULL in all rows", ": email, currency");
+
+    assertThat(shop.apply(file.replace("path: cents", "path: total")))
+        .contains("error", "columns.cents.path", "1 value into NULL", "path: [total, cents]");
+    assertThat(shop.apply(file.replace("l.*.n", "l.*.m"))).contains("1 value", "[l.*.m, l.*.n]");
+    assertThat(shop.apply(file.replace("street, type: String", "street, type: Int64")))
+        .contains("columns.street.type", "1 value");
+    shop.apply(file + "types: [refunded]");
+    assertThat(shop.apply(file.replace("path: cents", "path: total") + "types: [refunded]"))
+        .as("hidden rows count too")
+        .contains("error");
+
+    shop.apply(file.replace("path: cents", "path: [total, cents]"));
+    assertThat(shop.read("cents, street, n")).containsExactly("7 Elm [1,2]", "5 1 []");
+  }
+
+  @Test
+  void aRenamedColumnKeepsItsValuesAlsoIfAnotherTakesItsName() throws IOException {
+    shop.store("e1", "{\"cents\": 7, \"tax\": 1, \"email\": \"a\", \"street\": \"b\"}");
+    shop.fill();
+    shop.expirePayloads();
+    shop.store("e2", "{\"cents\": 5, \"tax\": 2}");
+
+    shop.apply(
+        """
+        source: custom-shop
+        columns:
+          amount: {path: cents, type: Int64}
+          cents: {path: tax, type: Int64}
+          street: {path: email, type: String}
+          email: {path: street, type: String}
+        """);
+
+    assertThat(shop.read("amount, cents, street, email"))
+        .containsExactly("7 NULL a b", "5 2 NULL NULL");
+  }
+
+  @Test
+  void aTableOf040GetsASecondSourceWhoseEventsHaveTheSameIds() throws IOException {
+    shop.drop();
+    shop.run(
+        """
+        CREATE TABLE typed_orders (org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'),
+            event_id String, event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), version UInt128, readable Bool,
+            int64_cents Nullable(Int64), string_sku Nullable(String))
+        ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time) ORDER BY (org, event_type, payload_time, event_id)
+        COMMENT 'Typed table of Hookline: {"name":"orders","source":"custom-shop","types":[],"columns":[
+            {"name":"cents","path":"cents","type":"Int64","keep":false,"removed":false},
+            {"name":"sku","path":"l.*","type":"String","keep":false,"removed":false}],"revision":1}'""");
+    shop.store("custom-shop", "paid", "e1", 0, 0, "{\"cents\": 7}");
+    shop.fill();
+    shop.expirePayloads();
+    shop.store("custom-export", "paid", "e1", 0, 0, "{\"cents\": 5, \"l\": [\"a\"]}");
+
+    shop.apply(
+        "source: [custom-export, custom-shop]\ncolumns: {cents: {path: cents, type: Int64}, sku: {path: l.*, type: String}}");
+    shop.fill();
+
+    assertThat(shop.read("source, cents, sku"))
+        .containsExactlyInAnyOrder("custom-shop 7 []", "custom-export 5 ['a']");
+  }
+
+  @Test
   void aRowWithoutAPayloadIsMadeAgainWhenThePayloadComesBack() {
     shop.store("e1", "");
     shop.fill();
@@ -226,6 +331,13 @@ class TypedTablesIT {
     Files.writeString(folder.resolve("d.yaml"), Shop.FILE.replace("keep", "kept"));
     Files.writeString(folder.resolve("e.yaml"), Shop.FILE.replace("Int64", "Decimal(18, 2)"));
     Files.writeString(folder.resolve("f-g.yaml"), Shop.FILE);
+    Files.writeString(folder.resolve("h.yaml"), Shop.FILE + "key: [order]");
+    Files.writeString(folder.resolve("i.yaml"), Shop.FILE + "deletedBy: [deleted]");
+    Files.writeString(folder.resolve("j.yaml"), Shop.FILE.replace("path: cents", "path: a.*.b.*"));
+    Files.writeString(folder.resolve("k.yaml"), Shop.FILE.replace("path: cents", "path: a|b"));
+    Files.writeString(
+        folder.resolve("l.yaml"), Shop.FILE.replace("Int64", "Date, timeZone: Tokyo"));
+    Files.writeString(folder.resolve("empty.yaml"), "");
 
     assertThat(shop.apply(Shop.FILE + "types: [paid]"))
         .contains(
@@ -235,6 +347,12 @@ class TypedTablesIT {
             "d.yaml: columns.currency.kept",
             "quote a value",
             "f-g.yaml: the name",
-            "changed migrated_own.orders");
+            "h.yaml: key",
+            "i.yaml: deletedBy",
+            "j.yaml: columns.cents.path",
+            "k.yaml: columns.cents.path",
+            "l.yaml: columns.cents.timeZone",
+            "changed migrated_own.orders")
+        .doesNotContain("empty.yaml");
   }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds the secrets of conf/demo.yaml, which are public. */
@@ -17,6 +18,11 @@ public final class PublicSecrets {
 
   static boolean contains(WebhookSecret secret) {
     return PUBLIC.contains(secret.value().reveal());
+  }
+
+  /** Returns whether a secret is public, or has replaced a public one for the demo. */
+  public static boolean isOfDemo(WebhookSecret secret) {
+    return contains(secret) || secret.name().equals(Optional.of(ConnectedSecrets.DEMO_NAME));
   }
 
   /** Throws a {@link SettingException} if an organisation has a public secret. */

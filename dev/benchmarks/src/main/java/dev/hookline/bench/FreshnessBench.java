@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.config.Settings;
 import dev.hookline.schema.typed.TypedTableFile;
 import dev.hookline.schema.typed.TypedTableMigrator;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -15,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -86,9 +86,14 @@ public final class FreshnessBench extends Benchmark {
   private void measureTyped(DataDirectory directory) throws InterruptedException {
     try (Supervisor stack = startStack(directory, /* sync= */ true)) {
       ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
-      var column = new TypedTableFile.Column("repository.id", "Int64", /* keep= */ false);
+      Map<String, Object> file =
+          Map.of(
+              "source",
+              "github",
+              "columns",
+              Map.of("id", Map.of("path", "repository.id", "type", "Int64")));
       new TypedTableMigrator(client, "", this::progress)
-          .apply("stars", new TypedTableFile("github", Optional.empty(), Map.of("id", column)));
+          .apply("stars", Settings.of(TypedTableFile.class, file));
       report.add("v_events: median, s", percentile(measure(stack, VISIBLE_EVENTS), 50));
       report.atMost("typed table: median, s", percentile(measure(stack, TYPED_EVENTS), 50), 5);
     }

@@ -18,6 +18,7 @@ import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Validates a delivery before its event is identified. Each step returns an error response, or
@@ -102,6 +103,29 @@ final class DeliveryValidator {
   /** Returns the maximum size of a body for a configured URL. */
   int maxBodyBytes(String source, String org) {
     return organisations.maxBodyBytes(org, source);
+  }
+
+  /** Returns whether a request may be a handshake that {@link #validateHeaders} would refuse. */
+  boolean mayBeHandshake(String source, String org, long contentLength) {
+    return contentLength > 0
+        && customProvider(org, source)
+            .filter(provider -> HandshakeResponder.mayBeUnverified(provider, contentLength))
+            .isPresent();
+  }
+
+  /**
+   * Answers such a handshake, and checks the headers of a request that has turned out to be none.
+   */
+  Optional<WebhookResponse> answerUnverifiedHandshake(Delivery delivery) {
+    String org = delivery.org();
+    String source = delivery.source();
+    if (!mayBeHandshake(source, org, delivery.body().length)) {
+      return Optional.empty();
+    }
+    Consumer<String> offer = secret -> organisations.offerSecret(delivery, secret);
+    return customProvider(org, source)
+        .flatMap(provider -> HandshakeResponder.answerUnverified(provider, delivery.body(), offer))
+        .or(() -> validateHeaders(source, org, delivery.headers(), delivery.receivedAt()));
   }
 
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */

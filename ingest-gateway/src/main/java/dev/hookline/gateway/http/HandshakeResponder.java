@@ -17,7 +17,10 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Answers the requests with which the sender of a custom source tests its URL. Stores nothing. */
 final class HandshakeResponder {
@@ -25,7 +28,43 @@ final class HandshakeResponder {
   private static final String ZOOM_TOKEN = "payload.plainToken";
   private static final PathTree ZOOM_FIELDS = PathTree.of(List.of("event", ZOOM_TOKEN));
 
+  /** A stranger can send a handshake that needs no valid signature, so it must be small. */
+  private static final int MAX_UNVERIFIED_BYTES = 256;
+
+  private static final Pattern WOOCOMMERCE_PING = Pattern.compile("webhook_id=\\d+");
+  private static final Pattern NOTION_TOKEN =
+      Pattern.compile("\\s*\\{\\s*\"verification_token\"\\s*:\\s*\"([\\w-]{8,128})\"\\s*}\\s*");
+
   private HandshakeResponder() {}
+
+  /** Returns whether a body must be read although the signature's headers are missing. */
+  static boolean mayBeUnverified(CustomProvider provider, long contentLength) {
+    HandshakeKind kind = provider.description().handshake().orElse(null);
+    return (kind == HandshakeKind.WOOCOMMERCE || kind == HandshakeKind.NOTION)
+        && contentLength <= MAX_UNVERIFIED_BYTES;
+  }
+
+  /**
+   * Answers the tests that cannot be verified; empty for any other body. WooCommerce does not sign
+   * its ping, and Notion's first request brings the secret of all later ones.
+   *
+   * @param offeredSecret gets Notion's secret, which anybody could have sent
+   */
+  static Optional<WebhookResponse> answerUnverified(
+      CustomProvider provider, byte[] body, Consumer<String> offeredSecret) {
+    if (!mayBeUnverified(provider, body.length)) {
+      return Optional.empty();
+    }
+    boolean isNotion = provider.description().handshake().orElseThrow() == HandshakeKind.NOTION;
+    Matcher test = (isNotion ? NOTION_TOKEN : WOOCOMMERCE_PING).matcher(new String(body, UTF_8));
+    if (!test.matches()) {
+      return Optional.empty();
+    }
+    if (isNotion) {
+      offeredSecret.accept(test.group(1));
+    }
+    return Optional.of(WebhookResponse.unverifiedHandshake());
+  }
 
   /** Answers a GET or HEAD. It gets 404 exactly if a POST does, so it reveals nothing more. */
   static void answerProbe(Context context, DeliveryValidator validator, Instant now) {

@@ -6,7 +6,9 @@ import dev.hookline.config.Secret;
 import dev.hookline.contract.Topics;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
+import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.PublicSecrets;
 import dev.hookline.secrets.WebhookSecret;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -41,6 +44,15 @@ public final class OrganisationRegistry {
 
   /** The most that one request can make the gateway hash: its body, once for each secret. */
   private static final int MAX_HASHED_BYTES = 10 * Topics.MAX_BODY_BYTES;
+
+  /** A secret that came in a handshake. It verifies nothing, because anybody could have sent it. */
+  private record OfferedSecret(String org, String source, String value, Instant at) {}
+
+  /** Whoever can reach the admin port reads an offered secret, so it is shown only briefly. */
+  private static final Duration OFFER_LIFETIME = Duration.ofMinutes(15);
+
+  /** The latest of each configured source. */
+  private final Map<String, OfferedSecret> offers = new ConcurrentHashMap<>();
 
   private final GatewayMetrics metrics;
   private volatile Map<String, Entry> entries = Map.of();
@@ -146,6 +158,39 @@ public final class OrganisationRegistry {
     return metrics.refusals.describe();
   }
 
+  /** Returns whether it is a custom source whose description names a time. */
+  private boolean hasTime(SecretUsage usage) {
+    return provider(usage.org(), usage.source()).orElse(null) instanceof CustomProvider custom
+        && custom.description().time().isPresent();
+  }
+
+  void offerSecret(Delivery handshake, String value) {
+    offers.put(
+        handshake.org() + "/" + handshake.source(),
+        new OfferedSecret(handshake.org(), handshake.source(), value, handshake.receivedAt()));
+  }
+
+  /** Describes the recently offered secrets that the operator has not stored, with their values. */
+  public ArrayNode describeOfferedSecrets(Instant now) {
+    offers
+        .values()
+        .removeIf(
+            offer ->
+                offer.at().plus(OFFER_LIFETIME).isBefore(now)
+                    || secrets(offer.org(), offer.source()).stream()
+                        .anyMatch(usage -> usage.secret().value().reveal().equals(offer.value())));
+    ArrayNode descriptions = JsonNodeFactory.instance.arrayNode();
+    for (OfferedSecret offer : offers.values()) {
+      descriptions
+          .addObject()
+          .put("org", offer.org())
+          .put("source", offer.source())
+          .put("value", offer.value())
+          .put("received_at", offer.at().toString());
+    }
+    return descriptions;
+  }
+
   /** Describes each secret, without its value. */
   public ArrayNode describeSecrets(Instant now) {
     ArrayNode descriptions = JsonNodeFactory.instance.arrayNode();
@@ -156,6 +201,8 @@ public final class OrganisationRegistry {
           .put("org", usage.org())
           .put("source", usage.source())
           .put("name", usage.label())
+          .put("demo", PublicSecrets.isOfDemo(usage.secret()))
+          .put("has_time", hasTime(usage))
           .put("until", usage.secret().until().map(Instant::toString).orElse(null))
           .put("expired", !usage.secret().isValidAt(now))
           .put("last_match", lastMatch == 0 ? null : Instant.ofEpochMilli(lastMatch).toString());

@@ -135,6 +135,9 @@ final class WebhookEndpoint {
       Optional<WebhookResponse> rejection =
           validator
               .validateHeaders(source, org, headers, receivedAt)
+              .filter(
+                  any ->
+                      !validator.mayBeHandshake(source, org, context.req().getContentLengthLong()))
               .or(() -> BodyReader.validateContentLength(context.req(), maxBodyBytes));
       Permit permit = rejection.isPresent() ? null : requests.tryEnter().orElse(null);
       if (permit == null) {

@@ -86,7 +86,8 @@ final class WebhookHandler {
 
   PendingResponse handle(Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
-        .verify(delivery)
+        .answerUnverifiedHandshake(delivery)
+        .or(() -> validator.verify(delivery))
         .map(PendingResponse::of)
         .orElseGet(() -> handleVerified(delivery, permit, deadline));
   }
@@ -170,7 +171,16 @@ final class WebhookHandler {
             pending
                 .response()
                 .thenApply(result -> result.isStored() ? result : refusal.orElse(result)),
-            pending.bodyReleased()));
+            pending.bodyReleased()),
+        unreadableTimes(batch, records));
+  }
+
+  private long unreadableTimes(Delivery delivery, List<WebhookRecord> records) {
+    return validator
+        .customProvider(delivery.org(), delivery.source())
+        .flatMap(provider -> provider.description().time())
+        .map(time -> records.stream().filter(record -> record.eventTime().isEmpty()).count())
+        .orElse(0L);
   }
 
   private PendingResponse handleEvent(
@@ -212,7 +222,9 @@ final class WebhookHandler {
       return tooLarge("the body", record);
     }
     Optional<WebhookResponse> refusal = months.admit(delivery.org(), List.of(record));
-    return onWriter(claim(record, new Attempt(claims, deadline, refusal)));
+    return onWriter(
+        claim(record, new Attempt(claims, deadline, refusal)),
+        unreadableTimes(delivery, List.of(record)));
   }
 
   private PendingResponse tooLarge(String subject, WebhookRecord record) {
@@ -223,9 +235,12 @@ final class WebhookHandler {
   }
 
   /** Writing to a sender may block, so it has threads of its own. */
-  private PendingResponse onWriter(PendingResponse pending) {
+  private PendingResponse onWriter(PendingResponse pending, long unreadableTimes) {
     return new PendingResponse(
-        pending.response().whenCompleteAsync((response, error) -> {}, writers),
+        pending
+            .response()
+            .thenApply(response -> response.withUnreadableTimes(unreadableTimes))
+            .whenCompleteAsync((response, error) -> {}, writers),
         pending.bodyReleased());
   }
 

@@ -54,6 +54,12 @@ record WebhookResponse(
     return new WebhookResponse(200, HANDSHAKE, "application/json", fields, Optional.empty(), true);
   }
 
+  /** Answers a test of the URL that has no valid signature. */
+  static WebhookResponse unverifiedHandshake() {
+    ObjectNode fields = JsonNodeFactory.instance.objectNode().put("outcome", HANDSHAKE);
+    return new WebhookResponse(200, HANDSHAKE, "application/json", fields, Optional.empty(), false);
+  }
+
   /**
    * The delivery is not accepted. A 503 has a Retry-After header.
    *
@@ -116,6 +122,14 @@ record WebhookResponse(
   /** Returns whether the response says that the event is stored, by this or an earlier request. */
   boolean isStored() {
     return status < 300 && !label.equals(HANDSHAKE);
+  }
+
+  /** Tells the sender how many of the stored events lack the time that their description names. */
+  WebhookResponse withUnreadableTimes(long events) {
+    if (events > 0 && isStored()) {
+      fields.put("unreadable_times", events);
+    }
+    return this;
   }
 
   boolean isDuplicate() {

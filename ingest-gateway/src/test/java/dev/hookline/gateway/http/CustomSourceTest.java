@@ -86,8 +86,41 @@ class CustomSourceTest implements EventPublisher {
     assertRefused(send("custom-a", "{\"type\":\"t\",\"id\":{}}"), 400, "field id must be 1 to 255");
     assertRefused(send("custom-a", "{\"id\":1}"), 400, "field type is missing");
     assertRefused(send("custom-a", "{\"id\":1,\"type\":[]}"), 400, "field type must be a text");
-    send("custom-a", "{\"id\":1,\"type\":\"t\",\"at\":\"2300-01-01T00:00:00Z\"}");
+    WebhookResponse stored =
+        send("custom-a", "{\"id\":1,\"type\":\"t\",\"at\":\"2300-01-01T00:00:00Z\"}");
+    assertThat(stored.fields().path("unreadable_times").asInt()).isOne();
     assertThat(onlyEvent().time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
+  @Test
+  void aTimeWithoutAnOffsetIsReadOnlyWithAZone() {
+    describe("custom-a", Map.of("time", "at"));
+    send("custom-a", "{\"at\":\"2026-03-02 09:00:00\"}");
+    describe("custom-b", Map.of("time", "at", "timeZone", "Asia/Tokyo"));
+    send("custom-b", "{\"at\":\"2026-03-02 09:00:00\"}");
+    send("custom-b", "{\"at\":\"2026-03-02T00:00:00Z\"}");
+
+    Optional<Instant> midnight = Optional.of(Instant.parse("2026-03-02T00:00:00Z"));
+    assertThat(published)
+        .extracting(WebhookRecord::eventTime)
+        .containsExactly(Optional.empty(), midnight, midnight);
+  }
+
+  @Test
+  void anOfferedSecretIsShownButVerifiesNothing() {
+    describe("custom-a", Map.of("handshake", "notion"));
+    String test = "{\"verification_token\":\"secret_offered\"}";
+    Map<String, String> forged =
+        Map.of(
+            "X-Signature", HubSignature.sign("{}".getBytes(UTF_8), new Secret("secret_offered")));
+
+    assertThat(handle(delivery("custom-a", Map.of(), test, NOW)).status()).isEqualTo(200);
+
+    assertThat(organisations.describeOfferedSecrets(NOW).findValuesAsText("value"))
+        .containsExactly("secret_offered");
+    assertRefused(send("custom-a", forged, "{}", NOW), 401, "does not match");
+    assertThat(organisations.describeOfferedSecrets(NOW.plusSeconds(901))).isEmpty();
+    assertThat(published).isEmpty();
   }
 
   @Test

@@ -80,3 +80,15 @@ sources:
     type: topic
     time: created_at
     retriesDiffer: true
+  custom-xero:
+    signature: header:X-Xero-Signature
+    each: events
+    type: [eventCategory, eventType]
+    time: eventDateUtc
+    timeZone: UTC
+  custom-gocardless:
+    signature: header:Webhook-Signature
+    each: events
+    id: id
+    type: [resource_type, action]
+    time: created_at

@@ -2,6 +2,7 @@ package dev.hookline.panels;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Http;
 import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
@@ -21,6 +22,7 @@ public final class ConfiguredSourceReader {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final URI settings;
+  private volatile JsonNode lastSettings = MissingNode.getInstance();
   private volatile boolean isFailing;
   private volatile long failedAt;
   private volatile Map<String, Set<String>> lastSources = Map.of();
@@ -36,6 +38,12 @@ public final class ConfiguredSourceReader {
     return connected.getOrDefault(org, Set.of());
   }
 
+  /** Returns the gateway's last {@code /settings}; a missing node if it has never responded. */
+  public JsonNode settings() {
+    read();
+    return lastSettings;
+  }
+
   /** Returns the sources by organisation. While the gateway is down, returns its last response. */
   public Map<String, Set<String>> read() {
     // A gateway that hangs must not slow down every page.
@@ -49,7 +57,8 @@ public final class ConfiguredSourceReader {
       }
       Map<String, Set<String>> sources = new TreeMap<>();
       Map<String, Set<String>> withOwnSecret = new TreeMap<>();
-      for (JsonNode secret : JSON.readTree(response.body()).path("secrets")) {
+      lastSettings = JSON.readTree(response.body());
+      for (JsonNode secret : lastSettings.path("secrets")) {
         String org = secret.path("org").asText();
         String source = secret.path("source").asText();
         sources.computeIfAbsent(org, key -> new TreeSet<>()).add(source);

@@ -3,19 +3,26 @@ package dev.hookline.panels;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.schema.typed.TypedColumn;
 import dev.hookline.schema.typed.TypedTable;
 import dev.hookline.schema.typed.TypedTables;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Counts the rows and NULLs of the typed and derived tables. */
 public final class TableSummaryReader {
 
-  /** Reads the NULL masks, and no values. All versions of a row are in one partition. */
+  /**
+   * Reads the NULL masks, and no values but those of arrays. All versions of a row are in one
+   * partition.
+   */
   private static final String TYPED_COUNTS =
       """
       SELECT count() AS rows, countIf(NOT readable) AS unreadable, [${nulls}] AS nulls,
@@ -55,10 +62,23 @@ public final class TableSummaryReader {
     this.clickhouse = clickhouse;
   }
 
-  /** Returns the typed tables with the rows of one organisation, and then the derived tables. */
-  public List<TableSummary> read(String org) {
+  /**
+   * Returns the typed tables with the rows of one organisation, and then the derived tables.
+   *
+   * @param sources the organisation's configured sources. A typed table without its rows is left
+   *     out, unless it has one of these
+   */
+  public List<TableSummary> read(String org, Set<String> sources) {
     List<TableSummary> summaries = new ArrayList<>();
-    TypedTables.list(clickhouse).forEach(table -> summaries.add(typed(table, org)));
+    for (TypedTable table : TypedTables.list(clickhouse)) {
+      ResultRow counts =
+          count(sql(TYPED_COUNTS, table).with("nulls", nullCounts(table)).bind("org", org));
+      if (!counts.exists()
+          || counts.number("rows") > 0
+          || !Collections.disjoint(sources, table.sources())) {
+        summaries.add(typed(table, org, counts));
+      }
+    }
     ResultRow.query(clickhouse, Sql.of(DERIVED_TABLES).bind("own", ownDatabase()))
         .forEach(table -> summaries.add(derived(table)));
     return summaries;
@@ -78,16 +98,21 @@ public final class TableSummaryReader {
     return lines;
   }
 
-  private TableSummary typed(TypedTable table, String org) {
+  private static String nullCounts(TypedTable table) {
+    return table.shownColumns().stream()
+        .map(
+            column ->
+                "countIf("
+                    + (column.array()
+                        ? column.valueCount() + " = 0)"
+                        : column.storedName() + ".null)"))
+        .collect(Collectors.joining(", "));
+  }
+
+  private TableSummary typed(TypedTable table, String org, ResultRow counts) {
     String name = ownDatabase() + "." + table.name();
-    List<TypedColumn> shown = table.columns().stream().filter(column -> !column.removed()).toList();
-    String nulls =
-        shown.stream()
-            .map(column -> "sum(" + column.storedName() + ".null)")
-            .collect(Collectors.joining(", "));
-    ResultRow counts = count(sql(TYPED_COUNTS, table).with("nulls", nulls).bind("org", org));
     if (!counts.exists()) {
-      return new TableSummary(name, "Typed table.", NOT_COUNTED, List.of());
+      return new TableSummary(name, "Typed table.", NOT_COUNTED, "", List.of());
     }
     long rows = counts.number("rows");
     String about =
@@ -97,11 +122,13 @@ public final class TableSummaryReader {
                 Numbers.count(rows, "row"),
                 org,
                 rows == 0 ? "" : ", the newest received " + ago(counts),
-                table.source());
-    List<String> names = shown.stream().map(TypedColumn::name).toList();
-    List<String> types = shown.stream().map(TypedColumn::type).toList();
+                String.join(" and ", table.sources()));
+    String view = table.state().key().isEmpty() ? name : name + TypedTable.CURRENT;
+    String query = "SELECT * FROM %s WHERE org = %s LIMIT 10".formatted(view, Literals.of(org));
+    List<String> names = table.shownColumns().stream().map(TypedColumn::name).toList();
+    List<String> types = table.shownColumns().stream().map(TypedColumn::displayType).toList();
     return new TableSummary(
-        name, about, unreadable(counts), columns(names, types, counts.texts("nulls")));
+        name, about, unreadable(counts), query, columns(names, types, counts.texts("nulls"), rows));
   }
 
   private TableSummary derived(ResultRow table) {
@@ -110,13 +137,17 @@ public final class TableSummaryReader {
         count(Sql.of(DERIVED_COUNTS).bind("own", ownDatabase()).bind("table", table.text("name")));
     List<String> nulls = counts.texts("_nulls");
     if (nulls.size() != table.texts("names").size()) {
-      return new TableSummary(name, "Derived table.", NOT_COUNTED, List.of());
+      return new TableSummary(name, "Derived table.", NOT_COUNTED, "", List.of());
     }
     String about =
         "Derived table: %s for all organisations, refreshed %s."
             .formatted(Numbers.count(counts.number("_rows"), "row"), ago(table));
     return new TableSummary(
-        name, about, "", columns(table.texts("names"), table.texts("types"), nulls));
+        name,
+        about,
+        "",
+        "SELECT * FROM " + name + " LIMIT 10",
+        columns(table.texts("names"), table.texts("types"), nulls, counts.number("_rows")));
   }
 
   /** Returns a missing row if the query fails, so that a broken table hides no other table. */
@@ -137,11 +168,13 @@ public final class TableSummaryReader {
   }
 
   private static List<ColumnSummary> columns(
-      List<String> names, List<String> types, List<String> nulls) {
+      List<String> names, List<String> types, List<String> nulls, long rows) {
     List<ColumnSummary> columns = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
-      columns.add(new ColumnSummary(names.get(i), types.get(i), Long.parseLong(nulls.get(i))));
+      long count = Long.parseLong(nulls.get(i));
+      columns.add(new ColumnSummary(names.get(i), types.get(i), count, rows > 0 && count == rows));
     }
+    columns.sort(Comparator.comparingLong(ColumnSummary::nulls).reversed());
     return columns;
   }
 

@@ -11,6 +11,7 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,30 +62,34 @@ class TableSummaryReaderIT {
 
   @Test
   void aTypedTableCountsWhatItsViewHasForTheOrganisation() {
-    TableSummary paid = summaries.read("acme").get(1);
+    TableSummary paid = summaries.read("acme", Set.of()).get(1);
 
     assertThat(paid.about()).contains("3 rows of acme, the newest received 3 d ago");
     assertThat(paid.warning()).startsWith("1 payload could not be read");
-    assertThat(paid.columns()).containsExactly(new ColumnSummary("cents", "Int64", 2));
-    assertThat(summaries.read("nobody").get(1).about()).contains("0 rows of nobody.");
+    assertThat(paid.columns()).containsExactly(new ColumnSummary("cents", "Int64", 2, false));
+    assertThat(summaries.read("new", Set.of("custom-pay")).get(1).about())
+        .contains("0 rows of new.");
+    assertThat(summaries.read("stranger", Set.of()))
+        .extracting(TableSummary::name)
+        .doesNotContain("migrated_own.paid");
     assertThat(summaries.unreadablePayloads().get(1)).startsWith("migrated_own.paid: 2 payloads");
   }
 
   @Test
   void anOwnTableIsCountedAsAWhole() {
-    TableSummary totals = summaries.read("acme").get(2);
+    TableSummary totals = summaries.read("acme", Set.of()).get(2);
 
     assertThat(totals.about())
         .containsPattern("2 rows for all organisations, refreshed \\d+ (s|min) ago");
     assertThat(totals.columns())
         .containsExactly(
-            new ColumnSummary("rows", "Nullable(UInt64)", 1),
-            new ColumnSummary("a b", "String", 0));
+            new ColumnSummary("rows", "Nullable(UInt64)", 1, false),
+            new ColumnSummary("a b", "String", 0, false));
   }
 
   @Test
   void theCountsOfABrokenTableAreUnknown() {
-    assertThat(summaries.read("acme").get(0).warning()).contains("could not count");
+    assertThat(summaries.read("acme", Set.of()).get(0).warning()).contains("could not count");
     assertThat(summaries.unreadablePayloads().get(0)).contains("broken", "could not be counted");
   }
 

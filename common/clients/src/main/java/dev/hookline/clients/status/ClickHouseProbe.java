@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.ApplicationProgress;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -26,6 +27,8 @@ final class ClickHouseProbe {
           WHERE received_at > now() - INTERVAL 7 DAY AND event_time_source = 'future') AS future_events,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
         (SELECT count() FROM v_rejected_events WHERE state = 'open' AND reason = 'identity_conflict') AS conflicts,
+        (SELECT arraySort(groupUniqArray(5)(org || '/' || source)) FROM v_rejected_events
+          WHERE state = 'open' AND reason = 'identity_conflict' AND startsWith(source, 'custom-')) AS conflicting_sources,
         (SELECT sum(missing) FROM v_completeness) AS missing,
         filesystemAvailable() AS disk_free, filesystemCapacity() AS disk_size
       FROM internal_events_unmerged
@@ -55,6 +58,7 @@ final class ClickHouseProbe {
       long futureEvents,
       long rejects,
       long conflicts,
+      List<String> conflictingSources,
       long missing,
       long diskFree,
       long diskSize) {}
@@ -157,6 +161,13 @@ final class ClickHouseProbe {
     status.set(Figure.FUTURE_EVENTS, stored.futureEvents());
     status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
     status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());
+    if (!stored.conflictingSources().isEmpty()) {
+      status.addConcern(
+          Completeness.warning(
+              "Events may be missing",
+              "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, and run 'hookline rejects replay --reason identity_conflict'. If they are only retries, drop them instead."
+                  .formatted(String.join(", ", stored.conflictingSources()))));
+    }
     if (stored.rows() > 0) {
       status.set(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age());
     }

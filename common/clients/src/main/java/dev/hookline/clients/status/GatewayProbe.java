@@ -161,6 +161,15 @@ final class GatewayProbe {
               .formatted(
                   name, settings.path("loaded_at").asText(), settings.get("rejected").asText()));
     }
+    for (JsonNode offer : settings.path("offered_secrets")) {
+      status.warnings.add(
+          "%s/%s was offered the secret %s at %s. Anybody could have sent it, so first enter it at the sender. If the sender accepts it, store it with 'hookline connect … --secret'"
+              .formatted(
+                  offer.path("org").asText(),
+                  offer.path("source").asText(),
+                  offer.path("value").asText(),
+                  offer.path("received_at").asText()));
+    }
     for (JsonNode section : settings.path("needs_restart")) {
       status.warnings.add(
           "restart %s to apply the change of '%s'".formatted(name, section.asText()));

@@ -3,6 +3,7 @@ package dev.hookline.provider.custom;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.provider.BearerTokenProvider;
@@ -21,10 +22,12 @@ import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,7 +49,7 @@ public class CustomProvider implements Provider {
   private final Optional<Selector> timestamp;
   private final IdSelector id;
   private final Optional<Selector> signedId;
-  private final Optional<Selector> type;
+  private final List<Selector> type;
   private final Optional<Selector> time;
   private final Optional<Selector> echo;
   private final List<String> paths;
@@ -64,13 +67,13 @@ public class CustomProvider implements Provider {
         id.parts().stream()
             .findFirst()
             .filter(part -> description.signed().contains(SourceDescription.ID));
-    type = description.type().map(text -> Selector.parse("type", text));
+    type = description.type().stream().map(text -> Selector.parse("type", text)).toList();
     time = description.time().map(text -> Selector.parse("time", text));
     echo = description.echo().map(text -> Selector.parse("echo", text));
     paths =
         Stream.concat(
-                id.parts().stream(),
-                Stream.of(timestamp, type, time, echo).flatMap(Optional::stream))
+                Stream.concat(id.parts().stream(), type.stream()),
+                Stream.of(timestamp, time, echo).flatMap(Optional::stream))
             .filter(selector -> !selector.isHeader())
             .map(Selector::name)
             .toList();
@@ -204,13 +207,12 @@ public class CustomProvider implements Provider {
               + ambiguity.get()
               + " (docs/connect/custom-sources.md#ambiguous-signed-texts)");
     }
-    Optional<String> givenType = type.flatMap(selector -> selector.read(headers, () -> fields));
-    if (type.isPresent() && givenType.filter(CustomProvider::isEventType).isEmpty()) {
+    if (!type.isEmpty() && readType(headers, fields).isEmpty()) {
       return new Identification.Unidentified(
           "%s%s must be a text of 1 to %d characters"
               .formatted(
-                  type.get(),
-                  givenType.isEmpty() ? " is missing; it" : "",
+                  type.get(0),
+                  type.get(0).read(headers, () -> fields).isEmpty() ? " is missing; it" : "",
                   WebhookRecord.MAX_LABEL_LENGTH));
     }
     return identify(headers, delivery.body(), fields);
@@ -218,10 +220,7 @@ public class CustomProvider implements Provider {
 
   private Identification.Identified identify(RequestHeaders headers, byte[] body, Fields fields) {
     Optional<String> givenId = id.read(headers, fields).filter(Labels::isLabel);
-    String eventType =
-        type.flatMap(selector -> selector.read(headers, () -> fields))
-            .filter(CustomProvider::isEventType)
-            .orElse(DEFAULT_TYPE);
+    String eventType = readType(headers, fields).orElse(DEFAULT_TYPE);
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
         /* hookId= */ "",
@@ -237,9 +236,64 @@ public class CustomProvider implements Provider {
   }
 
   private Optional<Instant> parseTime(String text) {
-    return description.timeUnit().isPresent()
-        ? Timestamps.parseInUnit(text, description.timeUnit().get().fractionDigits)
-        : Timestamps.parseAny(text);
+    Optional<Instant> absolute =
+        description.timeUnit().isPresent()
+            ? Timestamps.parseInUnit(text, description.timeUnit().get().fractionDigits)
+            : Timestamps.parseAny(text);
+    return absolute.or(
+        () -> description.timeZone().flatMap(zone -> Timestamps.parseLocal(text, ZoneId.of(zone))));
+  }
+
+  /**
+   * Joins the parts that the event has. Returns empty if the first is missing, or it is no type.
+   */
+  private Optional<String> readType(RequestHeaders headers, Fields fields) {
+    StringJoiner joined = new StringJoiner(".");
+    for (Selector part : type) {
+      part.read(headers, () -> fields).filter(text -> !text.isBlank()).ifPresent(joined::add);
+      if (joined.length() == 0) {
+        break;
+      }
+    }
+    return Optional.of(joined.toString())
+        .filter(text -> !text.isEmpty() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH);
+  }
+
+  /**
+   * Identifies a stored record again, after the description has been corrected. A record has no
+   * headers, so a type or time from a header stays as it is, and an id may have only its first part
+   * from a header: the old id, or the first part of that, is taken as its value.
+   *
+   * @return empty if the description needs another header, or the body lacks the id
+   */
+  public Optional<WebhookRecord> reidentify(WebhookRecord record) {
+    if (id.parts().stream().skip(1).anyMatch(Selector::isHeader)) {
+      return Optional.empty();
+    }
+    Fields fields = fields(record.contentType(), record.body());
+    RequestHeaders none = name -> Optional.empty();
+    Identification.Identified fromBody = identify(none, record.body(), fields);
+    String eventType =
+        type.stream().anyMatch(Selector::isHeader) ? record.eventType() : fromBody.eventType();
+    Optional<String> eventId =
+        id.parts().isEmpty()
+            ? Optional.of(ContentHash.ofEvent(eventType, record.body()))
+            : id.readAgain(record.identity().eventId(), fields).filter(Labels::isLabel);
+    return eventId.map(
+        newId ->
+            new WebhookRecord(
+                new EventIdentity(record.identity().org(), name, newId),
+                record.hookId(),
+                id.parts().isEmpty() ? "" : newId,
+                eventType,
+                record.contentType(),
+                record.receivedAt(),
+                record.contentHash(),
+                record.body(),
+                time.filter(Selector::isHeader).isPresent()
+                    ? record.eventTime()
+                    : fromBody.eventTime(),
+                description.retriesDiffer()));
   }
 
   private Optional<String> findAmbiguity(Delivery delivery, ContentType format, String givenId) {
@@ -261,15 +315,11 @@ public class CustomProvider implements Provider {
                     + "; set 'milliseconds' to true if, and only if, the timestamp has 13 digits");
   }
 
-  private static boolean isEventType(String text) {
-    return !text.isBlank() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH;
-  }
-
   @Override
   public String eventId(OutgoingWebhook webhook) {
     if (id.parts().isEmpty()) {
       return ContentHash.ofEvent(
-          type.isPresent() ? webhook.eventType() : DEFAULT_TYPE, webhook.body());
+          type.isEmpty() ? DEFAULT_TYPE : webhook.eventType(), webhook.body());
     }
     return id.read(header -> Optional.empty(), fields(ContentType.JSON, webhook.body()))
         .filter(Labels::isLabel)
@@ -281,7 +331,8 @@ public class CustomProvider implements Provider {
   public Optional<String> eventTypeField() {
     return type.isEmpty()
         ? Optional.of("")
-        : type.filter(selector -> !selector.isHeader()).map(Selector::name);
+        : Optional.of(type.get(0).name())
+            .filter(any -> type.stream().noneMatch(Selector::isHeader));
   }
 
   @Override
@@ -303,7 +354,10 @@ public class CustomProvider implements Provider {
             : webhook.sentAt().getEpochSecond();
     timestamp.ifPresent(selector -> selector.write(headers, Long.toString(signedAt)));
     id.parts().forEach(selector -> selector.write(headers, webhook.deliveryId()));
-    type.ifPresent(selector -> selector.write(headers, webhook.eventType()));
+    type.stream()
+        .filter(Selector::isHeader)
+        .findFirst()
+        .ifPresent(selector -> selector.write(headers, webhook.eventType()));
     time.ifPresent(selector -> selector.write(headers, webhook.sentAt().toString()));
     if (description.usesToken()) {
       headers.put("Authorization", "Bearer " + secret.reveal());

@@ -17,8 +17,25 @@ record IdSelector(List<Selector> parts) {
    * @return empty if the first value is absent; an empty string if a value is not usable
    */
   Optional<String> read(RequestHeaders headers, Fields fields) {
-    Optional<String> first =
-        parts.stream().findFirst().flatMap(part -> part.read(headers, () -> fields));
+    return join(
+        parts.stream().findFirst().flatMap(part -> part.read(headers, () -> fields)),
+        headers,
+        fields);
+  }
+
+  /** Like {@link #read}, but takes a first part that is a header from the id that the event had. */
+  Optional<String> readAgain(String oldId, Fields fields) {
+    RequestHeaders none = name -> Optional.empty();
+    if (parts.size() == 1 || !parts.get(0).isHeader()) {
+      return parts.get(0).isHeader() ? Optional.of(oldId) : read(none, fields);
+    }
+    String firstPart = oldId.replaceFirst(":.*", "").replace("%3A", ":").replace("%25", "%");
+    return join(Optional.of(firstPart), none, fields)
+        .filter(id -> (id + ":").startsWith(oldId + ":"))
+        .or(() -> join(Optional.of(oldId), none, fields));
+  }
+
+  private Optional<String> join(Optional<String> first, RequestHeaders headers, Fields fields) {
     if (parts.size() == 1 || first.orElse("").isEmpty()) {
       return first;
     }
@@ -26,7 +43,7 @@ record IdSelector(List<Selector> parts) {
     for (Selector part : parts) {
       Optional<String> value =
           part.isHeader()
-              ? Optional.of(part.read(headers, Fields::new).orElse(""))
+              ? id.length() == 0 ? first : Optional.of(part.read(headers, Fields::new).orElse(""))
               : text(fields.value(part.name()));
       if (value.isEmpty()) {
         return Optional.of(""); // without this part, different events could share an id

@@ -2,6 +2,7 @@ package dev.hookline.provider.custom;
 
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,9 +19,11 @@ import java.util.regex.Pattern;
  *     signed}
  * @param each the path of a batch's elements; {@code .} is the body
  * @param id the parts of the event's id; if it is empty, the id is the hash of type and body
- * @param type the event's type; if it is empty, each event has the type {@code event}
+ * @param type the parts of the event's type, which dots join; if it is empty, each event has the
+ *     type {@code event}
  * @param time when the event happened; must be equal in every retry
  * @param timeUnit the unit of a numeric time; if it is empty, the size of the number decides
+ * @param timeZone the zone of a time without an offset; if it is empty, such a time is unreadable
  * @param retriesDiffer whether another body with a known id is a duplicate, and not a conflict
  * @param echo the field of a handshake, which the response repeats
  * @param handshake the sender whose test of the URL is answered
@@ -34,9 +37,10 @@ public record SourceDescription(
     @Setting("text") KeyFormat key,
     Optional<String> each,
     @Setting(bracketsOptional = true) List<String> id,
-    Optional<String> type,
+    @Setting(bracketsOptional = true) List<String> type,
     Optional<String> time,
     Optional<EpochUnit> timeUnit,
+    Optional<String> timeZone,
     @Setting("false") boolean retriesDiffer,
     Optional<String> echo,
     Optional<HandshakeKind> handshake) {
@@ -90,7 +94,9 @@ public record SourceDescription(
   /** The senders that test a URL in a way of their own. */
   public enum HandshakeKind {
     META,
+    NOTION,
     OKTA,
+    WOOCOMMERCE,
     ZOOM
   }
 
@@ -107,7 +113,7 @@ public record SourceDescription(
         "is 'token', so nothing is signed; remove 'signed', 'timestamp' and 'key'");
     Optional<Selector> signedAt = timestamp.map(text -> Selector.parse("timestamp", text));
     id.forEach(text -> Selector.parse("id", text));
-    type.ifPresent(text -> Selector.parse("type", text));
+    type.forEach(text -> Selector.parse("type", text));
     time.ifPresent(text -> Selector.parse("time", text));
     require(
         echo.filter(text -> Selector.parse("echo", text).isHeader() || text.contains("."))
@@ -144,11 +150,20 @@ public record SourceDescription(
         "echo",
         "needs 'id', which tells an event from a handshake; set that");
     require(time.isPresent() || timeUnit.isEmpty(), "timeUnit", "needs 'time'; set that");
+    timeZone.ifPresent(zone -> validateTimeZone(zone, time));
     require(
         !signed.contains(ID) || (id.size() == 1 && each.isEmpty()),
         "signed",
         "has {id}, which needs one id for the request; remove 'each' and any list in 'id'");
     each.ifPresent(path -> validateBatch(path, id, signedAt, echo));
+  }
+
+  private static void validateTimeZone(String zone, Optional<String> time) {
+    require(time.isPresent(), "timeZone", "needs 'time'; set that");
+    require(
+        ZoneId.getAvailableZoneIds().contains(zone),
+        "timeZone",
+        "must be a name of the tz database, such as UTC or Asia/Tokyo; got " + zone);
   }
 
   private static void validateBatch(
@@ -179,7 +194,8 @@ public record SourceDescription(
         && id.equals(other.id)
         && type.equals(other.type)
         && time.equals(other.time)
-        && timeUnit.equals(other.timeUnit);
+        && timeUnit.equals(other.timeUnit)
+        && timeZone.equals(other.timeZone);
   }
 
   private static void require(boolean condition, String key, String error) {

@@ -3,7 +3,9 @@ package dev.hookline.provider.json;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -17,7 +19,8 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the providers' timestamps: epoch numbers, and ISO 8601 with an offset such as {@code
- * -08:00} or {@code -0800}. A time without an offset is ambiguous and is ignored.
+ * -08:00} or {@code -0800}. A time without an offset is ambiguous, so only {@link #parseLocal}
+ * reads it.
  */
 public final class Timestamps {
   /** The start of the valid range, inclusive: 1970-01-01T00:00:00Z. */
@@ -76,6 +79,19 @@ public final class Timestamps {
     return millis.doubleValue() < END.toEpochMilli()
         ? Optional.of(Instant.ofEpochMilli(millis.longValue()))
         : Optional.empty();
+  }
+
+  /**
+   * Parses a date and time without an offset, such as {@code 2026-03-02 09:00:00}. A time that the
+   * zone has twice, because its clocks were set back, is the earlier one.
+   */
+  public static Optional<Instant> parseLocal(String text, ZoneId zone) {
+    try {
+      return inRange(
+          Optional.of(LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone).toInstant()));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
   }
 
   /**

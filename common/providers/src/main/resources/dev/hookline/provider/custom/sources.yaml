@@ -110,3 +110,18 @@ sources:
     id: uuid
     type: eventType
     time: published
+  custom-woocommerce:
+    signature: header:X-WC-Webhook-Signature
+    handshake: woocommerce
+    # The delivery id is the same for all deliveries of one second.
+    id: [header:X-WC-Webhook-Delivery-ID, id]
+    type: header:X-WC-Webhook-Topic
+    time: date_modified_gmt
+    timeZone: UTC
+  custom-notion:
+    signature: header:X-Notion-Signature sha256=
+    handshake: notion
+    id: id
+    type: type
+    time: timestamp
+    retriesDiffer: true

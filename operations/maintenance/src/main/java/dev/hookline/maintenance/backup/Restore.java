@@ -7,9 +7,11 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.Schema;
+import dev.hookline.schema.typed.TypedTables;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -188,19 +190,25 @@ final class Restore {
    */
   private long addMissingRows(MergeTreeTable target) {
     MergeTreeTable source = Objects.requireNonNull(MergeTreeTable.all(writer).get(staged));
-    String columns =
-        quote(target.columns().stream().filter(column -> source.hasColumn(column.name())).toList());
+    Map<String, String> typed = TypedTables.restoredValues(writer, staged, target.name());
+    List<Column> columns =
+        target.columns().stream()
+            .filter(column -> source.hasColumn(column.name()) || typed.containsKey(column.name()))
+            .toList();
+    List<String> values =
+        columns.stream().map(column -> typed.getOrDefault(column.name(), column.quoted())).toList();
     String statement =
         target.replacesDuplicates()
             ? """
-            INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
+            INSERT INTO ${missing} (${columns}) SELECT ${values} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
                 AND ${key_and_version} NOT IN (SELECT ${key_and_version} FROM ${live} WHERE _partition_id = {partition:String}) ${settings}"""
-            : "INSERT INTO ${missing} (${columns}) SELECT ${columns} FROM ${staged} WHERE _partition_id = {partition:String} ${settings}";
+            : "INSERT INTO ${missing} (${columns}) SELECT ${values} FROM ${staged} WHERE _partition_id = {partition:String} ${settings}";
     // The backup's key, because a migration may have added a column to the live key.
     Sql copy =
         Sql.of(statement)
             .with("missing", missing)
-            .with("columns", columns)
+            .with("columns", quote(columns))
+            .with("values", String.join(", ", values))
             .with("staged", staged)
             .with("settings", INSERT_SETTINGS)
             .with("live", target.quoted())

@@ -176,7 +176,10 @@ final class PartitionSweep {
       for (int remaining = RowBinary.readLength(in); remaining > 0; remaining--) {
         byte[] stored = RowBinary.readBytes(in);
         String value = new String(stored, UTF_8);
-        String scrubbed = scrubber.scrub(value, roles.get(i));
+        String scrubbed =
+            rows.table().name().startsWith("typed_")
+                ? scrubber.scrubBySpelling(value, roles.get(i))
+                : scrubber.scrub(value, roles.get(i));
         boolean isChanged = !scrubbed.equals(value);
         visitor.visit(columns.get(i), stored, scrubbed, isChanged);
         isDirty |= isChanged;

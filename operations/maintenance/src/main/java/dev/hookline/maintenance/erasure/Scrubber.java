@@ -67,10 +67,20 @@ final class Scrubber {
 
   /** Returns a text or a JSON document with placeholders. */
   String scrub(String value, FieldRole role) {
-    return JsonStrings.replace(value, () -> role, this::scrubText);
+    return JsonStrings.replace(
+        value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ false));
   }
 
-  private String scrubText(String original, Supplier<FieldRole> role) {
+  /**
+   * Like {@link #scrub}, but each spelling of a string gets a placeholder of its own. In the key of
+   * a typed table, {@code Ann} and {@code ann} are two objects.
+   */
+  String scrubBySpelling(String value, FieldRole role) {
+    return JsonStrings.replace(
+        value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ true));
+  }
+
+  private String scrubText(String original, Supplier<FieldRole> role, boolean bySpelling) {
     DecodedText decoded = DecodedText.of(original);
     List<Match> matches = find(Term.lower(decoded.text()));
     if (matches.isEmpty()) {
@@ -81,8 +91,11 @@ final class Scrubber {
     for (Match match : matches) {
       int start = decoded.originalOffset(match.start());
       if (start >= copiedUntil && identifiesPerson(decoded.text(), match, role.get())) {
-        result.append(original, copiedUntil, start).append(Placeholders.of(match.erasure().hash()));
-        copiedUntil = decoded.originalOffset(match.end());
+        int end = decoded.originalOffset(match.end());
+        String hash =
+            bySpelling ? key.hash(original.substring(start, end)) : match.erasure().hash();
+        result.append(original, copiedUntil, start).append(Placeholders.of(hash));
+        copiedUntil = end;
       }
     }
     return result.append(original, copiedUntil, original.length()).toString();

@@ -20,23 +20,25 @@ final class TypedTextEraser {
   /** The hashes of one mutation must fit into one bound value, which is at most 128 KiB. */
   private static final int MAX_HASHES = 3_000;
 
+  private static final String TEXT_ARRAY = "array_string_";
+
   private static final String NEXT_ROWS =
       """
-      SELECT DISTINCT hex(sipHash128(org, event_id)) AS hash FROM ${table}
-      WHERE _partition_id = {partition:String} AND hash > {after:String} AND isNotNull(coalesce(${cleared})) AND ${condition}
+      SELECT DISTINCT hex(sipHash128(${row_key})) AS hash FROM ${table}
+      WHERE _partition_id = {partition:String} AND hash > {after:String} AND arrayExists(text -> isNotNull(text), ${cleared}) AND ${condition}
       ORDER BY hash LIMIT {limit:UInt32}""";
 
   private static final String HAS_ERASED_PAYLOAD =
       """
-      (org, event_type, payload_time, event_id) IN (
-          SELECT org, event_type, payload_time, event_id FROM normalized_events
-          WHERE _partition_id = {partition:String} AND source = {source:String} AND erased)""";
+      (${row_key}) IN (
+          SELECT ${event_key} FROM normalized_events
+          WHERE _partition_id = {partition:String} AND ${sources} AND erased)""";
 
   /** Each replica runs a mutation by itself, so it must not read another table. */
   private static final String CLEAR =
       """
       ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String}
-      WHERE hex(sipHash128(org, event_id)) IN {hashes:Array(String)} SETTINGS mutations_sync = 2""";
+      WHERE hex(sipHash128(%s)) IN {hashes:Array(String)} SETTINGS mutations_sync = 2""";
 
   private final ClickHouseClient writer;
   private final TypedTable table;
@@ -48,20 +50,24 @@ final class TypedTextEraser {
 
   /** Clears the rows whose payload an erasure has removed. */
   void clearErased(String partition) {
-    clear(partition, Sql.of(HAS_ERASED_PAYLOAD).bind("source", table.source()));
+    clear(
+        partition,
+        Sql.of(HAS_ERASED_PAYLOAD)
+            .with("event_key", table.eventKey())
+            .with("sources", table.sourceCondition()));
   }
 
   /** Clears the rows that have a placeholder. Their payload may have expired before the erasure. */
   void clearNamed(String partition) {
     String hasPlaceholder =
-        "arrayExists(text -> match(ifNull(text, ''), {placeholder:String}), [${texts}])";
+        "arrayExists(text -> match(ifNull(text, ''), {placeholder:String}), ${texts})";
     clear(partition, Sql.of(hasPlaceholder).bind("placeholder", Placeholders.ANY.pattern()));
   }
 
   private void clear(String partition, Sql condition) {
     List<String> texts =
         TypedTables.storedColumns(writer, table).stream()
-            .filter(name -> name.startsWith("string_"))
+            .filter(name -> name.startsWith("string_") || name.startsWith(TEXT_ARRAY))
             .toList();
     List<String> kept =
         table.columns().stream().filter(TypedColumn::keep).map(TypedColumn::storedName).toList();
@@ -73,16 +79,18 @@ final class TypedTextEraser {
         Sql.of(NEXT_ROWS)
             .with("condition", condition)
             .with("table", table.storedName())
-            .with("texts", String.join(", ", texts))
-            .with("cleared", String.join(", ", cleared))
+            .with("row_key", table.rowKey())
+            .with("texts", allTexts(texts))
+            .with("cleared", allTexts(cleared))
             .bind("partition", partition)
             .bind("limit", MAX_HASHES);
     String assignments =
         cleared.stream()
-            .map(name -> name + " = " + Literals.NULL_TEXT)
+            .map(name -> name + " = " + withoutText(name))
             .collect(Collectors.joining(", "));
     Sql mutation =
-        Sql.of(CLEAR.formatted(table.storedName(), assignments)).bind("partition", partition);
+        Sql.of(CLEAR.formatted(table.storedName(), assignments, table.rowKey()))
+            .bind("partition", partition);
     List<String> hashes = writer.strings(nextRows.bind("after", ""));
     while (!hashes.isEmpty()) {
       Replicas.mutate(
@@ -91,5 +99,19 @@ final class TypedTextEraser {
           mutation.bind("hashes", hashes));
       hashes = writer.strings(nextRows.bind("after", hashes.get(hashes.size() - 1)));
     }
+  }
+
+  /** Returns SQL for one array with all texts of these columns. */
+  private static String allTexts(List<String> columns) {
+    return columns.stream()
+        .map(name -> name.startsWith(TEXT_ARRAY) ? name : "[" + name + "]")
+        .collect(Collectors.joining(", ", "arrayConcat(", ")"));
+  }
+
+  /** An array keeps its length, so that it still pairs up with the other arrays. */
+  private static String withoutText(String column) {
+    return column.startsWith(TEXT_ARRAY)
+        ? "arrayMap(text -> nullIf(left(ifNull(text, ''), 0), ''), %s)".formatted(column)
+        : Literals.NULL_TEXT;
   }
 }

@@ -9,9 +9,11 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,17 @@ public final class RejectTable {
   private static final String COUNTED_HASHES =
       """
       SELECT concat(org, ':', source, ':', event_id) AS identity, content_hash FROM v_events
-      WHERE (org, source, event_id) IN (SELECT org, source, event_id FROM ${selected})""";
+      WHERE event_id IN {event_ids:Array(String)}""";
+
+  /** So many ids of 255 escaped characters fit into one bound value. */
+  private static final int MAX_IDS = 250;
+
+  private static final String COUNTED_PAYLOAD =
+      """
+      SELECT payload FROM normalized_events
+      PREWHERE org = {org:String} AND source = {source:String} AND event_id = {event_id:String}
+      WHERE payload IS NOT NULL ORDER BY version DESC LIMIT 1""";
+
   private static final String PAYLOAD =
       """
       SELECT payload FROM v_rejected_events_with_payloads
@@ -97,15 +109,34 @@ public final class RejectTable {
     return rows;
   }
 
-  /** Returns the content hash by identity, for the selected rejects whose identity has a row. */
-  Map<String, String> countedHashes(RejectFilter filter) {
+  /** Returns the content hash by identity, for each of these identities that has a row. */
+  Map<String, String> countedHashes(Collection<String> identities) {
     record Row(String identity, String contentHash) {}
+    // A damaged record can have any text as its id.
+    List<String> ids =
+        identities.stream()
+            .map(identity -> identity.replaceFirst("[^:]*:[^:]*:", ""))
+            .filter(EventIdentity::isEventId)
+            .toList();
     Map<String, String> hashes = new HashMap<>();
-    clickHouse.forEach(
-        filter.bindTo(COUNTED_HASHES),
-        Row.class,
-        row -> hashes.put(row.identity(), row.contentHash()));
+    for (int start = 0; start < ids.size(); start += MAX_IDS) {
+      clickHouse.forEach(
+          Sql.of(COUNTED_HASHES)
+              .bind("event_ids", ids.subList(start, Math.min(ids.size(), start + MAX_IDS))),
+          Row.class,
+          row -> hashes.put(row.identity(), row.contentHash()));
+    }
     return hashes;
+  }
+
+  /** Returns the payload of the event that counts under an identity; empty if it is not stored. */
+  Optional<String> countedPayload(EventIdentity identity) {
+    Sql sql =
+        Sql.of(COUNTED_PAYLOAD)
+            .bind("org", identity.org())
+            .bind("source", identity.source())
+            .bind("event_id", identity.eventId());
+    return clickHouse.strings(sql).stream().findFirst();
   }
 
   /** Returns the body from the table, or else from Kafka; empty if it has expired or is gone. */

@@ -9,6 +9,8 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.secrets.OrganisationConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -27,9 +30,10 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Appends rejected records to the log again, under their identity. It bypasses the gateway, whose
- * claim would treat them as duplicates. A reject is marked only after Kafka's acknowledgement, so a
- * killed replay causes at most duplicates, which the job drops.
+ * Appends rejected records to the log again, under their identity, or under a new one that {@link
+ * ConflictResolver} finds. It bypasses the gateway, whose claim would treat them as duplicates. A
+ * reject is marked only after Kafka's acknowledgement, so a killed replay causes at most
+ * duplicates, which the job drops.
  *
  * <p>Only the job knows its columns and its version. So while the job runs, a reject is marked only
  * after its event has a row.
@@ -49,20 +53,34 @@ public final class Replay implements AutoCloseable {
    */
   public record Result(String id, boolean replayed, String text) {}
 
+  /** A reject, and the identity under which it was sent. */
+  private record Sent(RejectRow reject, String identity) {}
+
   private final RejectTable table;
+  private final ConflictResolver conflicts;
   private final boolean jobRuns;
   private final String topic;
   private final WebhookLog log;
   private final KafkaProducer<byte[], byte[]> producer;
 
   /** The rejects that wait for the job, by the partition/offset of their new record. */
-  private final Map<String, RejectRow> pending = new LinkedHashMap<>();
+  private final Map<String, Sent> pending = new LinkedHashMap<>();
 
   /** The rejects to mark as replayed at the end of the batch. */
   private final List<RejectRow> done = new ArrayList<>();
 
-  /** Opens the clients. The table must be open for writing. */
-  public Replay(KafkaConfig kafka, RejectTable table, boolean jobRuns) {
+  /**
+   * Opens the clients. The table must be open for writing.
+   *
+   * @param organisations loads an organisation's settings; called only for a custom source's
+   *     conflict
+   */
+  public Replay(
+      KafkaConfig kafka,
+      RejectTable table,
+      boolean jobRuns,
+      Function<String, OrganisationConfig> organisations) {
+    this.conflicts = new ConflictResolver(table, organisations);
     this.table = table;
     this.jobRuns = jobRuns;
     this.topic = kafka.topic();
@@ -88,7 +106,8 @@ public final class Replay implements AutoCloseable {
    */
   public void run(RejectFilter filter, Consumer<Result> results) throws InterruptedException {
     List<RejectRow> rejects = table.find(filter);
-    Map<String, String> counted = table.countedHashes(filter);
+    Map<String, String> counted =
+        table.countedHashes(rejects.stream().map(RejectRow::identity).toList());
     for (RejectRow reject : rejects) {
       try {
         replay(reject, counted, results);
@@ -108,7 +127,9 @@ public final class Replay implements AutoCloseable {
     String timedOut =
         "sent, but it has no row after %d s; check 'hookline status', and replay it again"
             .formatted(JOB_TIMEOUT.toSeconds());
-    pending.values().forEach(reject -> results.accept(new Result(reject.id(), false, timedOut)));
+    pending
+        .values()
+        .forEach(sent -> results.accept(new Result(sent.reject().id(), false, timedOut)));
     pending.clear();
     table.mark(done, RejectTable.REPLAYED);
     done.clear();
@@ -117,19 +138,19 @@ public final class Replay implements AutoCloseable {
   /** Reports what the job has stored or rejected. Returns whether nothing is pending any more. */
   private boolean pollJob(Consumer<Result> results) {
     Map<String, String> counted =
-        table.countedHashes(
-            RejectFilter.ofAll(pending.values().stream().map(RejectRow::id).toList()));
+        table.countedHashes(pending.values().stream().map(Sent::identity).toList());
     List<RejectRow> repeated = new ArrayList<>();
     for (RejectRow row : table.select(RejectFilter.ofAll(List.copyOf(pending.keySet())))) {
-      RejectRow reject = pending.get(row.id());
+      Sent sent = pending.get(row.id());
       // An offset can be reused. The event of a window_expired has a row.
-      if (reject != null
-          && !row.equals(reject)
-          && row.identity().equals(reject.identity())
+      if (sent != null
+          && !row.equals(sent.reject())
+          && row.identity().equals(sent.identity())
           && !row.has(RejectReason.WINDOW_EXPIRED)) {
         String text =
             "not replayed: the job rejected it again with %s (%s); upgrade the job, or drop it";
-        results.accept(new Result(reject.id(), false, text.formatted(row.reason(), row.detail())));
+        results.accept(
+            new Result(sent.reject().id(), false, text.formatted(row.reason(), row.detail())));
         pending.remove(row.id());
         repeated.add(row);
       }
@@ -137,12 +158,12 @@ public final class Replay implements AutoCloseable {
     table.mark(repeated, RejectTable.DROPPED); // The list keeps the first reject only.
     Map.copyOf(pending)
         .forEach(
-            (newId, reject) -> {
-              if (reject.contentHash().equals(counted.get(reject.identity()))) {
+            (newId, sent) -> {
+              if (sent.reject().contentHash().equals(counted.get(sent.identity()))) {
                 pending.remove(newId);
                 succeed(
-                    reject,
-                    "sent %s as %s, and it has a row".formatted(reject.identity(), newId),
+                    sent.reject(),
+                    "sent %s as %s, and it has a row".formatted(sent.identity(), newId),
                     results);
               }
             });
@@ -165,7 +186,9 @@ public final class Replay implements AutoCloseable {
       succeed(reject, "already has a row; nothing sent", results);
       return;
     }
-    if (reject.has(RejectReason.IDENTITY_CONFLICT) || counted.containsKey(reject.identity())) {
+    boolean isConflict = reject.has(RejectReason.IDENTITY_CONFLICT);
+    boolean needsNewIdentity = isConflict && CustomSources.isCustom(reject.source());
+    if (!needsNewIdentity && (isConflict || counted.containsKey(reject.identity()))) {
       throw new ReplayPlan.NotReplayableException(
           "another body counts under this identity; drop it");
     }
@@ -179,15 +202,43 @@ public final class Replay implements AutoCloseable {
           "only the job can tell whether it fits its columns now; replay it while the job runs");
     }
     Optional<WireRecord> original = RejectedRecordFinder.find(log, reject);
+    if (needsNewIdentity && original.isEmpty()) {
+      throw new ReplayPlan.NotReplayableException(
+          "Kafka no longer has the record; correct 'id', and have the sender redeliver it");
+    }
     WebhookRecord record =
         original.isPresent()
             ? ReplayPlan.ofRecord(original.get(), Instant.now())
             : ReplayPlan.ofRow(reject, table.payload(reject), Instant.now());
+    if (needsNewIdentity) {
+      sendUnlessCounted(reject, conflicts.resolve(record), results);
+    } else {
+      send(reject, record, results);
+    }
+  }
+
+  /** The sender, or a replay that was killed, may have sent the event under its new identity. */
+  private void sendUnlessCounted(RejectRow reject, WebhookRecord record, Consumer<Result> results)
+      throws ReplayPlan.NotReplayableException, InterruptedException {
+    String identity = record.identity().toString();
+    String counted = table.countedHashes(List.of(identity)).get(identity);
+    if (counted == null) {
+      send(reject, record, results);
+    } else if (counted.equals(record.contentHash())) {
+      succeed(reject, "already has a row as " + identity + "; nothing sent", results);
+    } else {
+      throw new ReplayPlan.NotReplayableException(
+          "another body counts as " + identity + "; drop it");
+    }
+  }
+
+  private void send(RejectRow reject, WebhookRecord record, Consumer<Result> results)
+      throws ReplayPlan.NotReplayableException, InterruptedException {
     try {
       var sent = producer.send(kafkaRecord(record)).get();
       String newId = sent.partition() + "/" + sent.offset();
       if (jobRuns) {
-        pending.put(newId, reject);
+        pending.put(newId, new Sent(reject, record.identity().toString()));
       } else {
         succeed(reject, "sent %s as %s".formatted(record.identity(), newId), results);
       }

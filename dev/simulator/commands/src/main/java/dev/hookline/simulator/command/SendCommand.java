@@ -14,6 +14,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.panels.SourceSummary;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
@@ -154,6 +155,10 @@ public final class SendCommand implements Callable<Integer> {
     String status = response.isMissing() ? "" : " (" + response.status() + ")";
     String reason = response.isAcknowledged() ? "" : ": " + ResponseCounts.reason(response);
     terminal.print(outcome + status + " " + identity + elements + reason);
+    if (body.has("unreadable_times")) {
+      terminal.log(
+          "warning: " + SourceSummary.unreadableTimes(body.get("unreadable_times").asLong()));
+    }
     ObjectNode result = JSON.createObjectNode();
     result.put("status", response.status());
     result.put("outcome", outcome);

@@ -27,22 +27,26 @@ public final class DemoOrders {
   private static final long INTERVAL_SECONDS = Duration.ofHours(6).toSeconds();
   private static final String BODY =
       """
-      {"id": "%s", "type": "order.paid", "created": "%s", "order": {"cents": %d, "currency": "%s"}}""";
+      {"id": "%s", "type": "%s", "created": "%s", "order": {"id": "order-%d", "cents": %d, "currency": "%s"}}""";
 
   private DemoOrders() {}
 
-  /** Returns the latest orders, oldest first. An order is the same in every run. */
+  /** Returns the latest events of orders, oldest first. An event is the same in every run. */
   public static List<Webhook> until(Instant end) {
     long last = end.getEpochSecond() / INTERVAL_SECONDS;
     return LongStream.rangeClosed(last - ORDERS + 1, last).mapToObj(DemoOrders::order).toList();
   }
 
+  /** Every tenth event refunds the order of the event before it. */
   private static Webhook order(long number) {
+    boolean isRefund = number % 10 == 0;
+    long order = isRefund ? number - 1 : number;
+    String type = isRefund ? "order.refunded" : "order.paid";
     String id = "order-" + number;
     Instant time = Instant.ofEpochSecond(number * INTERVAL_SECONDS);
-    long cents = 990 + number * 37 % 101 * 100;
-    String body = BODY.formatted(id, time, cents, number % 3 == 0 ? "usd" : "eur");
-    return new Webhook(SOURCE, "order.paid", id, time, body.getBytes(UTF_8));
+    long cents = 990 + order * 37 % 101 * 100;
+    String body = BODY.formatted(id, type, time, order, cents, order % 3 == 0 ? "usd" : "eur");
+    return new Webhook(SOURCE, type, id, time, body.getBytes(UTF_8));
   }
 
   static List<Webhook> missing(ClickHouseClient analyst, Instant now) {

@@ -133,11 +133,19 @@ class DemoIT {
 
   @Test
   void theQueryOfTheReadmeGivesTheSumsOfTheSentOrders() throws IOException {
-    Map<String, Long> sums = new TreeMap<>();
+    Map<String, JsonNode> paid = new TreeMap<>();
     for (Webhook webhook : sentOrders()) {
       JsonNode order = new ObjectMapper().readTree(webhook.body()).path("order");
-      sums.merge(order.path("currency").asText(), order.path("cents").asLong(), Long::sum);
+      paid.compute(
+          order.path("id").asText(),
+          (id, old) -> webhook.eventType().equals("order.paid") ? order : null);
     }
+    Map<String, Long> sums = new TreeMap<>();
+    paid.values()
+        .forEach(
+            order ->
+                sums.merge(
+                    order.path("currency").asText(), order.path("cents").asLong(), Long::sum));
     String readme = Files.readString(Path.of(System.getProperty("hookline.root"), "README.md"));
     Matcher query = Pattern.compile("query \"(.*demo_orders.*)\"").matcher(readme);
     assertThat(query.find()).isTrue();

@@ -1,0 +1,70 @@
+// What arrives from each source of the organisation, and what goes wrong with it.
+import { card, cell, tableCard } from "./alerts.js";
+import { get, poller } from "./api.js";
+import { code, element, replaceIfChanged } from "./dom.js";
+import { parameter } from "./url.js";
+
+const MIN_REFRESH_MS = 5_000;
+/** Counting reads the events of a day. So the pause after a count is this many times as long as the count. */
+const PAUSE_FACTOR = 30;
+const TITLE = "Sources";
+const ABOUT =
+  "Events are counted by when they arrived, whatever their own time. " +
+  "A URL follows the gateway's public address. Refusals count from the gateway's start.";
+const COLUMNS = {
+  source: null,
+  URL: null,
+  "last hour": "NUMBER",
+  "last 24 h": "NUMBER",
+  "newest (UTC)": null,
+  refused: "NUMBER",
+  conflicts: "NUMBER",
+};
+
+export const sourceCards = element("div", { id: "sources", class: "cards" });
+
+const count = (number) => cell(number, number.toLocaleString("en"));
+const problemCount = (number) =>
+  cell(number, element("span", { "data-level": number > 0 && "warning" }, count(number).view));
+
+function sourceRow({ source, url, lastHour, lastDay, lastReceived, refusals, conflicts }) {
+  return [
+    cell(source),
+    cell(url, code(url)),
+    count(lastHour),
+    count(lastDay),
+    { ...cell(lastReceived), text: lastReceived.slice(0, 19).replace("T", " ") || "–" },
+    problemCount(refusals),
+    problemCount(conflicts),
+  ];
+}
+
+function notes({ source, timeWarning, conflicts }) {
+  const mayLackEvents = conflicts > 0 && source.startsWith("custom-");
+  return [
+    timeWarning,
+    mayLackEvents &&
+      "different events have the same id, so “id” in the description may not be unique. " +
+        "Correct it, and run “hookline rejects replay --reason identity_conflict”",
+  ]
+    .filter(Boolean)
+    .map((text) => element("p", { class: "note" }, `${source}: ${text}.`));
+}
+
+/** Keeps the card up to date while a page shows it. */
+export const watchSources = poller(async (isOutdated) => {
+  if (!sourceCards.isConnected || !parameter("org")) return 200;
+  const start = performance.now();
+  let created;
+  try {
+    const sources = await get("sources", { org: parameter("org") });
+    created = tableCard("wide", TITLE, ABOUT, COLUMNS, sources.map(sourceRow));
+    created.append(...sources.flatMap(notes));
+  } catch (error) {
+    created = card("wide", TITLE, ABOUT, element("p", { class: "none" }, `Unknown. ${error.message}`));
+  }
+  if (isOutdated()) return null;
+  if (sourceCards.firstChild) replaceIfChanged(sourceCards.firstChild, created);
+  else sourceCards.append(created);
+  return Math.max(MIN_REFRESH_MS, PAUSE_FACTOR * (performance.now() - start));
+});

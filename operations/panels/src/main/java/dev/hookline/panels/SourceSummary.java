@@ -1,0 +1,32 @@
+package dev.hookline.panels;
+
+import dev.hookline.clients.Numbers;
+
+/**
+ * What has arrived from one source of an organisation.
+ *
+ * @param url where its sender posts, without the gateway's public address, which only the proxy
+ *     knows
+ * @param lastHour the events that were stored, by their time of receipt
+ * @param lastReceived in ISO 8601; empty if there was no event in the last day
+ * @param refusals the requests that the gateway has refused since its start
+ * @param conflicts the open conflicts
+ * @param timeWarning empty unless the source's description names a time that cannot be read
+ */
+public record SourceSummary(
+    String org,
+    String source,
+    String url,
+    long lastHour,
+    long lastDay,
+    String lastReceived,
+    long refusals,
+    long conflicts,
+    String timeWarning) {
+
+  /** Says that the times of some events cannot be read, and what to do. */
+  public static String unreadableTimes(long events) {
+    return "the time of %s cannot be read, so the time of receipt counts. Check 'time' in the description; a time without an offset needs 'timeZone'"
+        .formatted(Numbers.count(events, "event"));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.hookline.panels;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Counts the arrivals, refusals and conflicts of each source. */
+public final class SourceSummaryReader {
+
+  /** It reads unmerged rows, because the table is not sorted by the time of receipt. */
+  private static final String COUNTS =
+      """
+      SELECT * FROM (
+          SELECT org, source, countIf(received_at >= now() - INTERVAL 1 HOUR) AS last_hour, count() AS last_day,
+              formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') AS last_received,
+              countIf(event_time_source = 'received') AS without_time,
+              argMax(event_time_source = 'received', received_at) AS newest_lacks_time
+          FROM internal_events_unmerged
+          WHERE received_at >= now() - INTERVAL 1 DAY AND ({org:String} = '' OR org = {org:String}) GROUP BY org, source) AS arrivals
+      FULL JOIN (
+          SELECT org, source, count() AS conflicts FROM v_rejected_events
+          WHERE state = 'open' AND reason = 'identity_conflict' AND ({org:String} = '' OR org = {org:String})
+          GROUP BY org, source) AS rejects USING (org, source)""";
+
+  private final ClickHouseClient clickhouse;
+
+  /** Creates a reader. The analyst's grants are enough. */
+  public SourceSummaryReader(ClickHouseClient clickhouse) {
+    this.clickhouse = clickhouse;
+  }
+
+  /**
+   * Returns the sources that have recent events, conflicts, or a secret other than the demo's.
+   *
+   * @param org empty for all organisations
+   * @param gateway the gateway's {@code /settings}; a missing node if it is down
+   */
+  public List<SourceSummary> read(String org, JsonNode gateway) {
+    Map<String, ResultRow> counts = new TreeMap<>();
+    for (JsonNode secret : gateway.path("secrets")) {
+      if (!secret.path("demo").asBoolean()
+          && (org.isEmpty() || secret.path("org").asText().equals(org))) {
+        counts.put(nameOf(secret), ResultRow.MISSING);
+      }
+    }
+    ResultRow.query(clickhouse, Sql.of(COUNTS).bind("org", org))
+        .forEach(row -> counts.put(nameOf(row.json()), row));
+    return counts.entrySet().stream()
+        .map(entry -> summary(entry.getKey(), entry.getValue().json(), gateway))
+        .toList();
+  }
+
+  private static SourceSummary summary(String name, JsonNode counts, JsonNode gateway) {
+    String org = name.substring(0, name.indexOf('/'));
+    String source = name.substring(org.length() + 1);
+    List<JsonNode> secrets = entriesOf(name, gateway.path("secrets"));
+    long withoutTime = counts.path("without_time").asLong();
+    // The warning ends soon after a correction. A few events, such as deletions, may have no time.
+    boolean lacksTimes =
+        secrets.stream().anyMatch(secret -> secret.path("has_time").asBoolean())
+            && (counts.path("newest_lacks_time").asBoolean()
+                || withoutTime * 2 > counts.path("last_day").asLong());
+    return new SourceSummary(
+        org,
+        source,
+        source.equals("api") ? "/api/" + org : "/webhooks/" + source + "/" + org,
+        counts.path("last_hour").asLong(),
+        counts.path("last_day").asLong(),
+        counts.path("last_received").asText(),
+        entriesOf(name, gateway.path("refusals")).stream()
+            .mapToLong(entry -> entry.path("count").asLong())
+            .sum(),
+        counts.path("conflicts").asLong(),
+        lacksTimes ? SourceSummary.unreadableTimes(withoutTime) : "");
+  }
+
+  private static List<JsonNode> entriesOf(String name, JsonNode entries) {
+    return entries.valueStream().filter(entry -> nameOf(entry).equals(name)).toList();
+  }
+
+  private static String nameOf(JsonNode entry) {
+    return entry.path("org").asText() + "/" + entry.path("source").asText();
+  }
+}
