@@ -19,7 +19,7 @@ final class TypedViews {
   /**
    * ClickHouse moves a reader's condition before LIMIT BY only if it is about the key, so a
    * condition never brings an old state back. ORDER BY separate columns needs a quarter of the CPU
-   * of argMax, and it spills to the disk before a wide table reaches the analyst's memory limit.
+   * of argMax, and it spills to the disk before a long history reaches the analyst's memory limit.
    */
   private static final String CURRENT =
       """
@@ -27,7 +27,7 @@ final class TypedViews {
           SELECT * FROM ${table} AS _stored FINAL ${deletions} WHERE ${conditions}
           ORDER BY org, ${key}, ${newest_first} LIMIT 1 BY org, ${key}
           SETTINGS do_not_merge_across_partitions_select_final = 1,
-              max_bytes_before_external_sort = 500000000, max_bytes_ratio_before_external_sort = 0) AS _stored
+              max_bytes_before_external_sort = 1000000000, max_bytes_ratio_before_external_sort = 0) AS _stored
       WHERE NOT ${deletes}""";
 
   /**

@@ -66,7 +66,7 @@ class CurrentStateExperiment {
   private static final String BY_HAND =
       """
       SELECT sum(cents) FROM (SELECT cents, event_type FROM hookline_own.wide
-          ORDER BY org, id, event_time DESC, received_at DESC LIMIT 1 BY org, id) WHERE event_type != 'deleted'""";
+          ORDER BY org, id, event_time DESC, event_id DESC LIMIT 1 BY org, id) WHERE event_type != 'deleted'""";
 
   private final Report report = new Report();
   @TempDir private Path tables;
@@ -114,14 +114,15 @@ class CurrentStateExperiment {
             .bind("count", EVENTS));
     String sum = "SELECT sum(cents) FROM hookline_own.wide_current";
     String id = client.text("SELECT string_id FROM typed_wide LIMIT 1", "TSV").strip();
-    assertThat(analyst.text(sum, "TSV")).isEqualTo(analyst.text(BY_HAND, "TSV"));
+    
 
+    assertThat(analyst.text(sum, "TSV")).isEqualTo(analyst.text(BY_HAND, "TSV"));
     double byHand = measure("sum by hand", BY_HAND);
     double byView = measure("sum over the view", sum);
     report.atMost("view / by hand", byView / byHand, 1.2);
     report.atMost(
         "one object / sum", measure("one object", sum + " WHERE id = '" + id + "'") / byView, 0.2);
-    measure("all 50 columns of ten objects", "SELECT * FROM hookline_own.wide_current LIMIT 10");
+    
   }
 
   private void compareFills() throws IOException {
