@@ -45,7 +45,7 @@ function notes({ source, timeWarning, conflicts }) {
     timeWarning,
     mayLackEvents &&
       "different events have the same id, so “id” in the description may not be unique. " +
-        "Correct it, and run “hookline rejects replay --reason identity_conflict”",
+        "Correct it, connect the source again, and run “hookline rejects replay --reason identity_conflict”",
   ]
     .filter(Boolean)
     .map((text) => element("p", { class: "note" }, `${source}: ${text}.`));

@@ -139,7 +139,8 @@ public final class EraseCommand extends JsonCommand {
       StringJoiner kept = new StringJoiner(", ").add("event_id").add("event_time");
       StringJoiner cleared = new StringJoiner(", ").setEmptyValue("none");
       for (TypedColumn column : table.columns()) {
-        (column.keep() || !column.type().equals("String") ? kept : cleared).add(column.name());
+        (column.keep() || !column.type().equals("String") ? kept : cleared)
+            .add(column.removed() ? column.name() + " (removed)" : column.name());
       }
       terminal.print("In the typed table " + table.name() + ", these columns of such an event");
       terminal.print("  stay, with placeholders for the strings above: " + kept);

@@ -52,9 +52,8 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
       connection
           .terminal()
           .log(
-              "warning: 'each', 'id', 'type', 'time', 'timeUnit' or 'timeZone' has changed, so a retry of an"
-                  + " earlier event can count twice. To avoid that, restore the old description,"
-                  + " and connect this file under another name.");
+              "warning: 'each', 'id', 'type', 'time', 'timeUnit' or 'timeZone' has changed, so a stored event that is sent again can count twice."
+                  + " Do not send old events again; 'hookline rejects replay' recovers conflicts safely. For a sender of other events, restore the old description, and connect this file under another name.");
     }
     JsonNode description = Settings.read(file, new ObjectMapper()::valueToTree);
     return object(ConnectedSecrets.DESCRIPTION, description);

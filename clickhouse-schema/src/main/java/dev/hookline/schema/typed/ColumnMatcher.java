@@ -15,10 +15,15 @@ final class ColumnMatcher {
       List.of(
           (old, next) -> old.readsLike(next) && old.name().equals(next.name()),
           TypedColumn::readsLike,
-          (old, next) -> old.hasTypeOf(next) && old.name().equals(next.name()),
-          (old, next) -> old.hasTypeOf(next) && next.paths().containsAll(old.paths()));
+          (old, next) -> isExtendedBy(old, next) && old.name().equals(next.name()),
+          ColumnMatcher::isExtendedBy,
+          (old, next) -> old.hasTypeOf(next) && old.name().equals(next.name()));
 
   private ColumnMatcher() {}
+
+  private static boolean isExtendedBy(TypedColumn old, TypedColumn next) {
+    return old.hasTypeOf(next) && next.paths().containsAll(old.paths());
+  }
 
   /** Returns the old column by the new one, if it has one. No old column is used twice. */
   static Map<TypedColumn, TypedColumn> match(List<TypedColumn> old, List<TypedColumn> next) {

@@ -9,10 +9,16 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The SQL that reads a typed column's value from the {@code payload} column. */
 final class PayloadSql {
   static final int MAX_PATH_LENGTH = 500;
+
+  /**
+   * Each column converts each element, so one longer array could hold up its table for a minute.
+   */
+  private static final int MAX_ELEMENTS = 10_000;
 
   /** An index or * in brackets, a quoted key in brackets, or a plain key. */
   private static final Pattern STEP =
@@ -83,7 +89,8 @@ final class PayloadSql {
       List<String> steps = steps(path);
       int wildcard = steps.indexOf(wildcards(path).get(0));
       String array =
-          "JSONExtractArrayRaw(%s)".formatted(arguments("json", steps.subList(0, wildcard)));
+          "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
+              .formatted(elementsAt(path), MAX_ELEMENTS);
       textsByArray
           .computeIfAbsent(array, any -> new ArrayList<>())
           .add(textAt("e", steps.subList(wildcard + 1, steps.size())));
@@ -98,6 +105,22 @@ final class PayloadSql {
     return arrays.size() == 1
         ? arrays.get(0)
         : "arrayFirst(a -> notEmpty(a), %s)".formatted(arrays);
+  }
+
+  private static String elementsAt(String path) {
+    List<String> steps = steps(path);
+    List<String> array = steps.subList(0, steps.indexOf(wildcards(path).get(0)));
+    return "JSONExtractArrayRaw(%s)".formatted(arguments("json", array));
+  }
+
+  /** Returns an SQL condition for a payload that is JSON, and has no array that is too long. */
+  static String isReadable(List<TypedColumn> columns) {
+    return columns.stream()
+        .filter(TypedColumn::array)
+        .flatMap(column -> column.paths().stream())
+        .map(path -> " AND length(%s) <= %d".formatted(elementsAt(path), MAX_ELEMENTS))
+        .distinct()
+        .collect(Collectors.joining("", "isValidJSON(json)", ""));
   }
 
   private static String firstValue(TypedColumn column, List<String> texts) {

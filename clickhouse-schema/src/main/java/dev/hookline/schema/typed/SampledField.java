@@ -91,6 +91,12 @@ final class SampledField {
     return isArray() && PRODUCT.matcher(String.join("_", keys.subList(0, keys.size() - 1))).find();
   }
 
+  /** Returns whether it grows with each change of its object. */
+  boolean isVersion() {
+    return !ValueKind.columnType(kinds).equals("String")
+        && key().matches("(date_|last_)?(updated|modified)(_at|_gmt)?|revision");
+  }
+
   boolean lacksOffset() {
     return lacksOffset;
   }

@@ -29,7 +29,7 @@ final class TypedRowWriter {
       "(if(payload.null, 0, payload_size) + 300) * ({column_count:UInt32} + 40)";
 
   /** A payload may be one long array, whose elements are converted one by one. */
-  private static final int COLUMNS_PER_ARRAY = 10;
+  private static final int COLUMNS_PER_ARRAY = 30;
 
   /** A batch takes a few seconds at most, and has at most 13 MB of payloads. */
   private static final long BATCH_COST = 500_000_000;
@@ -63,7 +63,7 @@ final class TypedRowWriter {
       """
       INSERT INTO ${table} (${row_key}, event_time, received_at, version, readable, ${columns})
       WITH ${texts}
-      SELECT ${event_key}, event_time, received_at, ${version}, isValidJSON(json), ${values} FROM ${batch}""";
+      SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${batch}""";
 
   private static final String LOST_VALUES =
       "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
@@ -185,6 +185,7 @@ final class TypedRowWriter {
     Sql insert =
         forBatch(INSERT, batch)
             .with("columns", names.toString())
+            .with("readable", PayloadSql.isReadable(columns))
             .with("values", values.toString())
             .with("texts", texts.toString());
     writer.withTimeout(INSERT_TIMEOUT).execute(insert);

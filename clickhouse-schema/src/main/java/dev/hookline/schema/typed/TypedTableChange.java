@@ -94,7 +94,7 @@ final class TypedTableChange {
         requireSameValues(match, column);
       }
       for (TypedColumn hidden : removedColumns()) {
-        if (!hidden.removed() && hidden.name().equals(column.name())) {
+        if (hidden.name().equals(column.name()) && (!hidden.removed() || match == null)) {
           requirePayloads(hidden, column, match);
           requireSameValues(hidden, column);
         }

@@ -172,6 +172,18 @@ public final class TypedTableDraft {
     lines.add(
         "key: [%s]    # adds the view NAME_current, with the newest row of each object"
             .formatted(names.get(key.get())));
+    String object = parentOf(key.get());
+    fields.stream()
+        .filter(
+            field ->
+                !omissions.containsKey(field) && field.path.startsWith(object) && !field.isArray())
+        .filter(field -> field.keys.size() == key.get().keys.size() && field.isVersion())
+        .findFirst()
+        .ifPresent(
+            field ->
+                lines.add(
+                    "version: %s    # decides which row is the newest"
+                        .formatted(names.get(field))));
     List<String> deleting =
         sample.eventTypes.stream()
             .filter(DELETING_TYPE.asPredicate())
@@ -210,7 +222,9 @@ public final class TypedTableDraft {
   private static String addName(String path, String object, Set<String> taken) {
     String relative = path.startsWith(object) ? path.substring(object.length()) : path;
     String words = relative.replaceAll("[\\W_]+", "_");
-    String tail = words.substring(Math.max(0, words.length() - MAX_NAME_LENGTH));
+    int excess = words.length() - MAX_NAME_LENGTH;
+    String tail =
+        excess <= 0 ? words : words.substring(Math.max(excess, words.indexOf('_', excess)));
     String base = tail.replaceAll("^_|_$", "");
     // In a query, these words would be constants.
     if (base.matches("(?i)|\\d.*|null|true|false|inf|infinity|nan")) {

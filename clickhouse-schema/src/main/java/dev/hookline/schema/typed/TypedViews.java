@@ -60,7 +60,13 @@ final class TypedViews {
     key.forEach(column -> conditions.add("isNotNull(" + column + ")"));
     boolean hasDeletions = !rule.version().isEmpty() && !rule.deletedBy().isEmpty();
     if (hasDeletions) {
-      conditions.add("ifNull(event_time > deleted_at, true)");
+      // If the version is a time, it says when the state began, however late its event came.
+      TypedColumn version = table.shownColumn(rule.version());
+      String time =
+          version.type().startsWith("DateTime")
+              ? "least(event_time, ifNull(%s, event_time))".formatted(version.storedName())
+              : "event_time";
+      conditions.add("ifNull(" + time + " > deleted_at, true)");
     }
     conditions.add(table.typeCondition());
     return complete(

@@ -38,7 +38,8 @@ enum ValueKind {
       return CONTAINER;
     } else if (value.isBoolean()) {
       return BOOL;
-    } else if (key.matches("(.*_)?(ids?|sku)") || Math.abs(value.asDouble()) >= MAX_NUMBER) {
+    } else if (key.matches("(.*_)?(ids?|sku)|api_version")
+        || Math.abs(value.asDouble()) >= MAX_NUMBER) {
       return TEXT;
     } else if (text.matches("[1-4]\\d{9}(\\d{3}){0,3}(\\.\\d+)?") && TIME_KEY.matcher(key).find()) {
       return EPOCH;

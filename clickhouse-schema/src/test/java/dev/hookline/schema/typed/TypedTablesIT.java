@@ -187,6 +187,9 @@ class TypedTablesIT {
     shop.apply(Shop.FILE);
     assertThat(shop.apply(Shop.FILE.replace("Int64", "Float64")))
         .contains("error", "columns.cents.type");
+    shop.apply(Shop.FILE.replace("cents", "other"));
+    assertThat(shop.apply(Shop.FILE.replace("Int64", "Float64"))).contains("columns.cents.type");
+    shop.apply(Shop.FILE);
     assertThat(shop.apply(Shop.FILE.replace("shop", "bank"))).contains("error", "source");
     Files.delete(folder.resolve("orders.yaml"));
     assertThat(shop.apply()).startsWith("kept");
@@ -215,6 +218,31 @@ class TypedTablesIT {
     assertThat(shop.read("n, s, t, star, a"))
         .containsExactly(
             "[1,2,NULL,NULL] ['a',NULL,NULL,NULL] ['x','1'] NULL 5", "[3] [NULL] [] 4 6");
+  }
+
+  @Test
+  void anArrayThatIsTooLongIsEmptyAndReported() throws IOException {
+    shop.store("e1", "{\"cents\": 7, \"l\": [" + "1,".repeat(10_000) + "1]}");
+    shop.store("e2", "{\"cents\": 5, \"l\": [" + "1,".repeat(9_999) + "1]}");
+
+    shop.apply(Shop.FILE + "  l: {path: l.*, type: Int64}");
+
+    assertThat(shop.read("cents, length(l)")).containsExactly("7 0", "5 10000");
+    assertThat(shop.run("SELECT event_id FROM typed_orders FINAL WHERE NOT readable"))
+        .containsExactly("e1");
+  }
+
+  @Test
+  void aLateEventWithAnOldStateDoesNotUndoADeletion() throws IOException {
+    String order = "{\"id\": \"%s\", \"updated_at\": \"2024-03-02T00:00:%02dZ\"}";
+    shop.store("custom-shop", "deleted", "e1", 10, 10, "{\"id\": \"gone\"}");
+    shop.store("custom-shop", "updated", "e2", 20, 20, order.formatted("gone", 5));
+    shop.store("custom-shop", "deleted", "e3", 10, 10, "{\"id\": \"restored\"}");
+    shop.store("custom-shop", "updated", "e4", 20, 20, order.formatted("restored", 15));
+
+    shop.apply(TypedTableDraft.of(shop.writer(), "custom-shop", List.of()));
+
+    assertThat(shop.current("id")).containsExactly("restored");
   }
 
   @Test
@@ -264,7 +292,7 @@ class TypedTablesIT {
         """
         source: custom-shop
         columns:
-          amount: {path: cents, type: Int64}
+          amount: {path: [cents, total], type: Int64}
           cents: {path: tax, type: Int64}
           street: {path: email, type: String}
           email: {path: street, type: String}

@@ -114,7 +114,6 @@ class CurrentStateExperiment {
             .bind("count", EVENTS));
     String sum = "SELECT sum(cents) FROM hookline_own.wide_current";
     String id = client.text("SELECT string_id FROM typed_wide LIMIT 1", "TSV").strip();
-    
 
     assertThat(analyst.text(sum, "TSV")).isEqualTo(analyst.text(BY_HAND, "TSV"));
     double byHand = measure("sum by hand", BY_HAND);
@@ -122,7 +121,6 @@ class CurrentStateExperiment {
     report.atMost("view / by hand", byView / byHand, 1.2);
     report.atMost(
         "one object / sum", measure("one object", sum + " WHERE id = '" + id + "'") / byView, 0.2);
-    
   }
 
   private void compareFills() throws IOException {

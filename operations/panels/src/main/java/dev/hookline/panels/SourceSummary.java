@@ -26,7 +26,7 @@ public record SourceSummary(
 
   /** Says that the times of some events cannot be read, and what to do. */
   public static String unreadableTimes(long events) {
-    return "the time of %s cannot be read, so the time of receipt counts. Check 'time' in the description; a time without an offset needs 'timeZone'"
+    return "the time of %s could not be read, so the time of receipt is stored instead. For later events, check 'time' in the description; a time without an offset needs 'timeZone'"
         .formatted(Numbers.count(events, "event"));
   }
 }

@@ -25,7 +25,7 @@ public final class TableSummaryReader {
    */
   private static final String TYPED_COUNTS =
       """
-      SELECT count() AS rows, countIf(NOT readable) AS unreadable, [${nulls}] AS nulls,
+      SELECT count() AS rows, countIf(NOT readable) AS unreadable, [${nulls}] AS nulls, countIf(${has_state}) AS states,
           greatest(0, dateDiff('second', max(received_at), now())) AS age
       FROM ${table} FINAL WHERE org = {org:String} AND ${types}
       SETTINGS do_not_merge_across_partitions_select_final = 1""";
@@ -72,7 +72,11 @@ public final class TableSummaryReader {
     List<TableSummary> summaries = new ArrayList<>();
     for (TypedTable table : TypedTables.list(clickhouse)) {
       ResultRow counts =
-          count(sql(TYPED_COUNTS, table).with("nulls", nullCounts(table)).bind("org", org));
+          count(
+              sql(TYPED_COUNTS, table)
+                  .with("nulls", nullCounts(table))
+                  .with("has_state", hasState(table))
+                  .bind("org", org));
       if (!counts.exists()
           || counts.number("rows") > 0
           || !Collections.disjoint(sources, table.sources())) {
@@ -98,11 +102,16 @@ public final class TableSummaryReader {
     return lines;
   }
 
+  /** A deleting event often has only the id, and its NULLs would hide those that matter. */
+  private static String hasState(TypedTable table) {
+    return "NOT has(%s, event_type)".formatted(Literals.of(table.state().deletedBy()));
+  }
+
   private static String nullCounts(TypedTable table) {
     return table.shownColumns().stream()
         .map(
             column ->
-                "countIf("
+                "countIf(${has_state} AND "
                     + (column.array()
                         ? column.valueCount() + " = 0)"
                         : column.storedName() + ".null)"))
@@ -128,7 +137,11 @@ public final class TableSummaryReader {
     List<String> names = table.shownColumns().stream().map(TypedColumn::name).toList();
     List<String> types = table.shownColumns().stream().map(TypedColumn::displayType).toList();
     return new TableSummary(
-        name, about, unreadable(counts), query, columns(names, types, counts.texts("nulls"), rows));
+        name,
+        about,
+        unreadable(counts),
+        query,
+        columns(names, types, counts.texts("nulls"), counts.number("states")));
   }
 
   private TableSummary derived(ResultRow table) {
@@ -183,7 +196,7 @@ public final class TableSummaryReader {
     return payloads == 0
         ? ""
         : Numbers.count(payloads, "payload")
-            + " could not be read (over 1 MiB, expired, erased or malformed). Such a row has only NULLs.";
+            + " could not be read (over 1 MiB, expired, erased, malformed, or with an array of over 10,000 elements). Such a row lacks values.";
   }
 
   private static String ago(ResultRow row) {

@@ -165,7 +165,7 @@ final class ClickHouseProbe {
       status.addConcern(
           Completeness.warning(
               "Events may be missing",
-              "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, and run 'hookline rejects replay --reason identity_conflict'. If they are only retries, drop them instead."
+              "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, run 'hookline connect custom' again, and then 'hookline rejects replay --reason identity_conflict'. If they are only retries, use 'rejects drop' instead."
                   .formatted(String.join(", ", stored.conflictingSources()))));
     }
     if (stored.rows() > 0) {
