@@ -6,14 +6,17 @@
 -- A replay writes rows again. ReplacingMergeTree merges the copies, because key and partition depend on the
 -- event's identity and payload alone. The key has payload_time and not event_time: event_time may be the
 -- time of receipt, which differs between copies.
+--
+-- The default codec, LZ4, cannot shrink hex digits or slowly changing numbers, so those columns have ZSTD. Its level 3
+-- would store a tenth less for a payload, but needs half as much CPU again at each insert and merge.
 CREATE TABLE IF NOT EXISTS ${database}.normalized_events
 (
     org               LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',
     source            LowCardinality(String) COMMENT 'provider, such as github or jira',
     event_type        LowCardinality(String) COMMENT 'event type as the provider names it, such as pull_request',
     action            LowCardinality(String) COMMENT 'what happened to the object, such as opened; empty if the payload has none',
-    event_id          String COMMENT 'identifies the event within org and source',
-    delivery_id       String COMMENT 'the provider''s id of the delivery; empty if it sends none',
+    event_id          String COMMENT 'identifies the event within org and source' CODEC(ZSTD(1)),
+    delivery_id       String COMMENT 'the provider''s id of the delivery; empty if it sends none' CODEC(ZSTD(1)),
     hook_id           String COMMENT 'the provider''s id of the webhook; empty if it sends none',
     repo_id           UInt64 COMMENT 'GitHub: repository id; Jira: project id; 0 if there is none',
     repo_name         String COMMENT 'GitHub: repository name; Jira: project key; may change over time',
@@ -24,22 +27,22 @@ CREATE TABLE IF NOT EXISTS ${database}.normalized_events
     payload_time      DateTime64(3, 'UTC') COMMENT 'when it happened according to the payload; 1970-01-01 00:00:00 if the payload has no time',
     event_time        DateTime64(3, 'UTC') COMMENT 'payload_time, or received_at if the payload has no time',
     event_time_source LowCardinality(String) COMMENT 'payload, received (no time in the payload) or future (more than a day ahead); only payload feeds metrics',
-    received_at       DateTime64(3, 'UTC') COMMENT 'when the gateway received the delivery',
+    received_at       DateTime64(3, 'UTC') COMMENT 'when the gateway received the delivery' CODEC(ZSTD(1)),
     late              UInt8 COMMENT '1 if received 4 days or more after the end of its hour; employee_metrics_hourly does not include it then',
-    content_hash      String COMMENT 'SHA-256 of the request body, in hex',
+    content_hash      String COMMENT 'SHA-256 of the request body, in hex' CODEC(ZSTD(1)),
     topic_id          LowCardinality(String) COMMENT 'Kafka''s id of the topic; a recreated topic has a new one, and uses the offsets again',
-    kafka_partition   Int32 COMMENT 'partition of the Kafka record',
-    kafka_offset      Int64 COMMENT 'offset of the Kafka record',
+    kafka_partition   Int32 COMMENT 'partition of the Kafka record' CODEC(ZSTD(1)),
+    kafka_offset      Int64 COMMENT 'offset of the Kafka record' CODEC(ZSTD(1)),
     person_id         String COMMENT 'account whose metrics the event feeds; empty if it feeds none',
     person_login      String COMMENT 'login or name of that account; may change over time',
     contributions     Map(LowCardinality(String), Int64) COMMENT 'metric and the amount that the event adds to it',
     hourly_off        UInt8 COMMENT '1 if hourly activity per person was switched off; person_id and person_login are empty then',
     import_keys       Array(Int64) COMMENT 'hashes by which an import recognises the event; empty if its type is not imported',
-    payload           Nullable(String) COMMENT 'JSON of the event; NULL if the body is over 1 MiB, or has expired' CODEC(ZSTD(3)),
+    payload           Nullable(String) COMMENT 'JSON of the event; NULL if the body is over 1 MiB, or has expired' CODEC(ZSTD(1)),
     payload_expired   UInt8 DEFAULT 0 COMMENT '1 if the retention has deleted the payload',
     payload_size      UInt64 COMMENT 'size of the request body in bytes',
     ingest_block      UUID COMMENT 'insert block that wrote the row',
-    version           UInt64 COMMENT '2^63 - received_at in ms: of several copies the one received first wins',
+    version           UInt64 COMMENT '2^63 - received_at in ms: of several copies the one received first wins' CODEC(ZSTD(1)),
     erased            Bool DEFAULT false COMMENT 'whether an erasure has changed the payload, which then differs from the Kafka record',
     -- The worker's audit finds new rows, their hours, and the row of a redelivery.
     INDEX by_offset kafka_offset TYPE minmax GRANULARITY 1,

@@ -23,3 +23,14 @@ SELECT
 FROM ${database}.normalized_events
 WHERE actor_id <> '' AND event_time_source <> 'future'
 GROUP BY org, source, actor_id, actor_login;
+
+-- This changes only the metadata. The existing parts get the codecs when they are merged.
+ALTER TABLE ${database}.normalized_events
+    MODIFY COLUMN event_id CODEC(ZSTD(1)),
+    MODIFY COLUMN delivery_id CODEC(ZSTD(1)),
+    MODIFY COLUMN received_at CODEC(ZSTD(1)),
+    MODIFY COLUMN content_hash CODEC(ZSTD(1)),
+    MODIFY COLUMN kafka_partition CODEC(ZSTD(1)),
+    MODIFY COLUMN kafka_offset CODEC(ZSTD(1)),
+    MODIFY COLUMN payload CODEC(ZSTD(1)),
+    MODIFY COLUMN version CODEC(ZSTD(1));

@@ -1,7 +1,5 @@
 package dev.hookline.contract;
 
-import java.util.regex.Pattern;
-
 /**
  * The deduplication key of an event: {@code org:source:eventId}. It depends only on the delivery,
  * so retries, redeliveries and replays have the same identity.
@@ -19,9 +17,10 @@ public record EventIdentity(String org, String source, String eventId) {
   /** The maximum length of an event id, in characters. */
   public static final int MAX_EVENT_ID_LENGTH = 255;
 
-  private static final Pattern ORG = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
-  private static final Pattern SOURCE = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
-  private static final Pattern EVENT_ID = Pattern.compile("[!-~]{1,255}");
+  private static final int MAX_SOURCE_LENGTH = 32;
+  private static final CharacterSet ORG = new CharacterSet("[a-z0-9_-]");
+  private static final CharacterSet SOURCE = new CharacterSet("[a-z0-9-]");
+  private static final CharacterSet EVENT_ID = new CharacterSet("[!-~]");
 
   /**
    * Validates the fields.
@@ -48,19 +47,19 @@ public record EventIdentity(String org, String source, String eventId) {
 
   /** Returns whether the text is a valid organisation name; false for null. */
   public static boolean isOrg(String org) {
-    return org != null && ORG.matcher(org).matches();
+    return ORG.matches(org, 1, MAX_ORG_LENGTH) && Character.isLetterOrDigit(org.charAt(0));
   }
 
   /**
    * Returns whether the text is a valid source name; false for null. The provider need not exist.
    */
   public static boolean isSource(String source) {
-    return source != null && SOURCE.matcher(source).matches();
+    return SOURCE.matches(source, 1, MAX_SOURCE_LENGTH) && source.charAt(0) != '-';
   }
 
   /** Returns whether the text is a valid event id; false for null. */
   public static boolean isEventId(String eventId) {
-    return eventId != null && EVENT_ID.matcher(eventId).matches();
+    return EVENT_ID.matches(eventId, 1, MAX_EVENT_ID_LENGTH);
   }
 
   /**

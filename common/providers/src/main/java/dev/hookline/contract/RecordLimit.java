@@ -27,6 +27,14 @@ public record RecordLimit(Size max) {
   /** Kafka writes two lengths of up to 5 bytes for each header. */
   private static final int HEADER_OVERHEAD_BYTES = 10;
 
+  /** Less than the smallest limit, by more than a record's key and headers can take. */
+  private static final int ALWAYS_FITS_BYTES = 512 * 1024;
+
+  /** Like {@link #fits(WireRecord)}, and encodes only a record that is near the limit. */
+  public boolean fits(WebhookRecord record) {
+    return record.body().length <= ALWAYS_FITS_BYTES || fits(RecordCodec.encode(record));
+  }
+
   /**
    * Returns whether the record fits in a batch of its own, even if it cannot be compressed. That is
    * enough, because the producer splits a batch that is too large.

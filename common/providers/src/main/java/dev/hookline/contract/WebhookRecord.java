@@ -5,7 +5,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * An accepted delivery, as stored in Kafka. The body is kept as received, so that it can be
@@ -37,7 +36,7 @@ public record WebhookRecord(
   /** The maximum length of the event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
-  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final CharacterSet HEX = new CharacterSet("[0-9a-f]");
 
   /**
    * Validates the fields.
@@ -52,7 +51,7 @@ public record WebhookRecord(
     validateLabel("hook id", hookId, 0);
     validateLabel("delivery id", deliveryId, 0);
     validateLabel("event type", eventType, 1);
-    if (contentHash == null || !HASH.matcher(contentHash).matches()) {
+    if (!HEX.matches(contentHash, 64, 64)) {
       throw new IllegalArgumentException("content hash must be 64 lower-case hex digits");
     }
     if (!receivedAt.equals(receivedAt.truncatedTo(ChronoUnit.MILLIS))) {

@@ -15,7 +15,13 @@ import picocli.CommandLine.Command;
     description = "Measure throughput, latency and memory.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {FreshnessBench.class, GatewayBench.class, PipelineBench.class, SinkBench.class})
+    subcommands = {
+      EndToEndBench.class,
+      FreshnessBench.class,
+      GatewayBench.class,
+      PipelineBench.class,
+      SinkBench.class
+    })
 public final class BenchMain {
 
   private BenchMain() {}

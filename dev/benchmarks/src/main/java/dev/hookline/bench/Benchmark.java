@@ -84,13 +84,18 @@ public abstract class Benchmark implements Callable<Integer> {
 
   /** Starts the whole product, as {@code hookline up} does. */
   protected static Supervisor startStack(DataDirectory directory, boolean sync) {
+    return startStack(directory, ROOT.resolve("conf/demo.yaml"), sync);
+  }
+
+  /** Starts the whole product with another settings file for its gateway. */
+  protected static Supervisor startStack(
+      DataDirectory directory, Path gatewaySettings, boolean sync) {
     CliContext context =
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
             .with(StackSettings.SYNC, Boolean.toString(sync))
             .with(StackSettings.OPEN_CONSOLE, "true")
             .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
-    return Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false))
-        .requireJob();
+    return Supervisor.start(context, gatewaySettings, context.terminal(false)).requireJob();
   }
 
   /** Reports how long the disk takes to append 4 kB to a file and to sync it. */

@@ -27,10 +27,12 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService) {
 
   /** Reports the time that each process has used per event since this reading. */
   public void reportPerEvent(String variant, long events, Report report) {
-    nanosByService.forEach(
-        (service, startNanos) ->
-            report.add(
-                variant + ": CPU of " + service.name() + ", µs/event",
-                (nanos(service.pid()) - startNanos) / 1e3 / events));
+    double total = 0;
+    for (Map.Entry<ManagedService, Long> start : nanosByService.entrySet()) {
+      double micros = (nanos(start.getKey().pid()) - start.getValue()) / 1e3 / events;
+      report.add(variant + ": CPU of " + start.getKey().name() + ", µs/event", micros);
+      total += micros;
+    }
+    report.add(variant + ": CPU of all, µs/event", total);
   }
 }

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -106,6 +107,26 @@ public final class DeliveryFactory {
             Instant.now().truncatedTo(ChronoUnit.MILLIS),
             body.contentHash,
             body.bytes));
+  }
+
+  /** Returns the record of a new event of 500 bytes from a custom source. */
+  public static ProducerRecord<byte[], byte[]> smallRecord() {
+    String id = SmallEvents.id();
+    byte[] body = SmallEvents.body(id, 500);
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    return KafkaEventPublisher.kafkaRecord(
+        Topics.WEBHOOK_EVENTS,
+        new WebhookRecord(
+            new EventIdentity(WebhookSender.ORG, "custom-backend", id),
+            "",
+            "",
+            "paid",
+            ContentType.JSON,
+            now,
+            ContentHash.of(body),
+            body,
+            Optional.of(now),
+            /* retriesDiffer= */ false));
   }
 
   /** Creates a producer with the gateway's settings, but with longer timeouts. */

@@ -1,15 +1,16 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.publish.PublishOutcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -24,6 +25,12 @@ final class BatchWindow {
    */
   static final int SIZE = 2_000;
 
+  /** How many elements a batch starts in one turn. */
+  private static final int TURN = 100;
+
+  private static final PublishOutcome NOT_STARTED =
+      new PublishOutcome.Unknown("the deadline passed before all elements were sent");
+
   private final Semaphore slots = new Semaphore(SIZE);
 
   /** The queue holds one task for each batch. The thread ends when it is idle. */
@@ -37,55 +44,50 @@ final class BatchWindow {
           task -> GatewayServer.daemon(task, "batch-window"));
 
   /**
-   * Stores the records. The response is a success only if every record is stored.
+   * Publishes the records, and stops after a failure or at the deadline.
    *
-   * @param elements the size of the batch, with the repeats that the records leave out
-   * @param store stores one record without blocking
+   * @param publish publishes one record without blocking
+   * @return completes when no record is in use any more; with a success only if all are stored
    */
-  PendingResponse store(
+  CompletableFuture<PublishOutcome> publish(
       List<WebhookRecord> records,
-      int elements,
-      Function<WebhookRecord, PendingResponse> store,
+      Function<WebhookRecord, CompletableFuture<PublishOutcome>> publish,
       Deadline deadline) {
-    Batch batch = new Batch(records, store, deadline);
+    Batch batch = new Batch(records, publish, deadline);
     turns.execute(batch::takeTurn);
-    CompletableFuture<WebhookResponse> response =
-        deadline.limit(batch.done, null).thenApply(done -> batch.response(elements));
-    return new PendingResponse(response, batch.done);
+    return batch.done;
   }
 
   private final class Batch {
     private final List<WebhookRecord> records;
-    private final Function<WebhookRecord, PendingResponse> store;
+    private final Function<WebhookRecord, CompletableFuture<PublishOutcome>> publish;
     private final Deadline deadline;
-    private final List<CompletableFuture<Void>> started = new ArrayList<>();
-    private final AtomicInteger accepted = new AtomicInteger();
-    private final AtomicInteger stored = new AtomicInteger();
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private volatile boolean failed;
+    private final List<CompletableFuture<?>> started = new ArrayList<>();
+    private final CompletableFuture<PublishOutcome> done = new CompletableFuture<>();
+    private volatile Optional<PublishOutcome> failure = Optional.empty();
+    private int next;
 
     Batch(
         List<WebhookRecord> records,
-        Function<WebhookRecord, PendingResponse> store,
+        Function<WebhookRecord, CompletableFuture<PublishOutcome>> publish,
         Deadline deadline) {
       this.records = records;
-      this.store = store;
+      this.publish = publish;
       this.deadline = deadline;
     }
 
-    /** Starts one record. After the last record, a failure or the deadline, it ends the batch. */
+    /** Starts some records. After the last record, a failure or the deadline, it ends the batch. */
     void takeTurn() {
-      if (started.size() < records.size() && !failed && awaitSlot()) {
+      int count = Math.min(TURN, records.size() - next);
+      if (count > 0 && failure.isEmpty() && awaitSlots(count)) {
+        CompletableFuture<?>[] outcomes =
+            records.subList(next, next + count).stream()
+                .map(this::start)
+                .toArray(CompletableFuture<?>[]::new);
         started.add(
-            CompletableFuture.completedFuture(records.get(started.size()))
-                .thenApply(store)
-                .thenCompose(
-                    pending ->
-                        pending
-                            .response()
-                            .thenAcceptBoth(
-                                pending.bodyReleased(), (response, released) -> count(response)))
-                .whenComplete((nothing, error) -> slots.release()));
+            CompletableFuture.allOf(outcomes)
+                .whenComplete((nothing, error) -> slots.release(count)));
+        next += count;
         turns.execute(this::takeTurn);
         return;
       }
@@ -93,36 +95,32 @@ final class BatchWindow {
           CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new))
               .handle(
                   (nothing, error) ->
-                      error == null ? done.complete(null) : done.completeExceptionally(error));
+                      error == null ? done.complete(outcome()) : done.completeExceptionally(error));
     }
 
-    private boolean awaitSlot() {
+    private CompletableFuture<?> start(WebhookRecord record) {
+      return CompletableFuture.completedFuture(record)
+          .thenCompose(publish)
+          .thenAccept(
+              outcome -> {
+                if (!outcome.isStored()) {
+                  failure = Optional.of(new PublishOutcome.Unknown(outcome.reason()));
+                }
+              });
+    }
+
+    private PublishOutcome outcome() {
+      return failure.orElse(next < records.size() ? NOT_STARTED : new PublishOutcome.AllStored());
+    }
+
+    private boolean awaitSlots(int count) {
       long nanos = deadline.remaining().toNanos();
       try {
-        return nanos > 0 && slots.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+        return nanos > 0 && slots.tryAcquire(count, nanos, TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;
       }
-    }
-
-    private void count(WebhookResponse response) {
-      if (response.isStored()) {
-        accepted.addAndGet(response.isDuplicate() ? 0 : 1);
-        stored.incrementAndGet();
-      } else {
-        failed = true;
-      }
-    }
-
-    WebhookResponse response(int elements) {
-      int missing = records.size() - stored.get();
-      return missing == 0
-          ? WebhookResponse.batch(accepted.get(), elements - accepted.get())
-          : WebhookResponse.problem(
-              Problem.NOT_CONFIRMED,
-              "%d of %d elements are not confirmed; send the batch again, or in smaller parts"
-                  .formatted(missing, elements));
     }
   }
 }

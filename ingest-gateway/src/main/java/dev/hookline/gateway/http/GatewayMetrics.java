@@ -37,6 +37,13 @@ public final class GatewayMetrics {
   final RefusalCounter refusals = new RefusalCounter(registry);
   final RecentFailures failures;
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
+
+  // Looking a meter up in the registry would cost more than the rest of its update.
+  private record ResponseKind(String source, int status, String outcome) {}
+
+  private final Map<ResponseKind, Timer> responses = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Counter> outcomes = new ConcurrentHashMap<>();
+
   private final MultiGauge secretMatches =
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
           .description("when a secret last matched; 0 if not since the gateway started")
@@ -121,12 +128,16 @@ public final class GatewayMetrics {
   }
 
   void recordResponse(String source, WebhookResponse response, Duration latency) {
-    Timer.builder(PREFIX + "responses")
-        .description("responses to deliveries, with their latency")
-        .tag("source", source)
-        .tag("status", Integer.toString(response.status()))
-        .tag("outcome", response.label())
-        .register(registry)
+    responses
+        .computeIfAbsent(
+            new ResponseKind(source, response.status(), response.label()),
+            kind ->
+                Timer.builder(PREFIX + "responses")
+                    .description("responses to deliveries, with their latency")
+                    .tag("source", source)
+                    .tag("status", Integer.toString(kind.status()))
+                    .tag("outcome", kind.outcome())
+                    .register(registry))
         .record(latency);
   }
 
@@ -152,21 +163,22 @@ public final class GatewayMetrics {
 
   void recordClaim(ClaimOutcome outcome) {
     lastClaimSucceeded = outcome instanceof ClaimOutcome.Unavailable ? 0 : 1;
-    Counter.builder(PREFIX + "claims")
-        .description("claims of events by outcome")
-        .tag("outcome", outcome.label())
-        .register(registry)
-        .increment();
+    count(outcome, "claims", "claims of events and batches by outcome", outcome::label);
   }
 
   void recordPublish(PublishOutcome outcome) {
-    if (!outcome.isStored()) {
-      failures.recordCause(outcome.reason());
-    }
-    Counter.builder(PREFIX + "publishes")
-        .description("records sent to Kafka by outcome")
-        .tag("outcome", outcome.label())
-        .register(registry)
+    count(outcome, "publishes", "records sent to Kafka by outcome", outcome::label);
+  }
+
+  private void count(Object outcome, String name, String description, Supplier<String> label) {
+    outcomes
+        .computeIfAbsent(
+            outcome.getClass(),
+            type ->
+                Counter.builder(PREFIX + name)
+                    .description(description)
+                    .tag("outcome", label.get())
+                    .register(registry))
         .increment();
   }
 

@@ -1,9 +1,10 @@
 package dev.hookline.gateway.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.http.BatchSplitter.Slice;
@@ -18,23 +19,25 @@ import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
+import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Handles one delivery: verify → identify → claim → publish → complete → respond. From the claim
- * on, each step runs in the thread that finished the previous step, so no step may block. Each
- * element of a batch is identified, claimed and published like a delivery.
+ * on, each step runs in the thread that finished the previous step, so no step may block. A batch
+ * has one claim, and a record for each element.
  */
 final class WebhookHandler {
 
@@ -53,17 +56,43 @@ final class WebhookHandler {
   private final BatchWindow batches = new BatchWindow();
 
   /**
-   * The state that all records of one request share. {@code failed} lets a batch log only its first
-   * failure. With a {@code refusal}, nothing is published, but a retry of stored events is still
-   * answered as a duplicate.
+   * What a request wants stored under one claim: an event, or all elements of a batch. A batch with
+   * only one event has the claim of that event.
+   *
+   * @param elements the size of a batch; empty for a single event
+   * @param records without the elements that repeat an earlier one
    */
-  private record Attempt(
-      ClaimService claims,
-      Deadline deadline,
-      Optional<WebhookResponse> refusal,
-      AtomicBoolean failed) {
-    Attempt(ClaimService claims, Deadline deadline, Optional<WebhookResponse> refusal) {
-      this(claims, deadline, refusal, new AtomicBoolean());
+  private record Submission(
+      EventIdentity identity,
+      String contentHash,
+      OptionalInt elements,
+      List<WebhookRecord> records) {
+
+    /** Returns whether a stored submission with the same identity makes this one a duplicate. */
+    boolean repeats(String earlierHash) {
+      return earlierHash.equals(contentHash)
+          || (records.size() == 1 && records.get(0).retriesDiffer());
+    }
+
+    WebhookResponse accepted() {
+      return elements.isEmpty()
+          ? WebhookResponse.accepted(identity)
+          : WebhookResponse.batch(records.size(), elements.getAsInt() - records.size());
+    }
+
+    WebhookResponse duplicate() {
+      return elements.isEmpty()
+          ? WebhookResponse.duplicate(identity)
+          : WebhookResponse.batch(0, elements.getAsInt());
+    }
+
+    WebhookResponse notStored(String state) {
+      return elements.isEmpty()
+          ? WebhookResponse.notConfirmed(
+              identity, "the event is " + state + " by Kafka; send it again")
+          : WebhookResponse.problem(
+              Problem.NOT_CONFIRMED,
+              "some elements are not confirmed; send the batch again, or in smaller parts");
     }
   }
 
@@ -147,32 +176,37 @@ final class WebhookHandler {
         BatchSplitter.split(batch.body(), provider.description().each().orElseThrow());
     validator.admitBatch(batch, slices.size(), permit);
     List<WebhookRecord> records = new ArrayList<>();
-    Map<EventIdentity, String> contentHashes = new HashMap<>();
+    Map<String, String> contentHashes = new HashMap<>();
+    // The claim covers the ids, so the same body is stored again if a new description changes them.
+    MessageDigest digest = ContentHash.sha256();
     for (Slice slice : slices) {
       byte[] payload = slice.payload(batch.body());
       Identified identified = provider.identifyElement(batch.headers(), payload);
       WebhookRecord record = record(batch.withBody(payload), ContentType.JSON, identified);
-      if (!recordLimit.fits(RecordCodec.encode(record))) {
+      if (!recordLimit.fits(record)) {
         return tooLarge("at byte " + slice.start() + ", the element", record);
       }
-      String earlierHash = contentHashes.putIfAbsent(record.identity(), record.contentHash());
-      if (earlierHash == null || !repeats(record, earlierHash)) {
+      String earlierHash = contentHashes.putIfAbsent(identified.eventId(), record.contentHash());
+      if (earlierHash == null
+          || !(record.retriesDiffer() || earlierHash.equals(record.contentHash()))) {
         records.add(record);
+        digest.update((identified.eventId() + " " + record.contentHash()).getBytes(US_ASCII));
       }
+    }
+    if (records.size() == 1) {
+      WebhookRecord only = records.get(0);
+      return submit(
+          batch,
+          new Submission(
+              only.identity(), only.contentHash(), OptionalInt.of(slices.size()), records),
+          deadline);
     }
     // A large batch takes several checkpoints, and each should get only some of its months.
     records.sort(Comparator.comparing(record -> record.eventTime().orElse(Instant.EPOCH)));
-    Optional<WebhookResponse> refusal = months.admit(batch.org(), records);
-    Attempt attempt = new Attempt(claims.forBatches(), deadline, refusal);
-    PendingResponse pending =
-        batches.store(records, slices.size(), record -> claim(record, attempt), deadline);
-    return onWriter(
-        new PendingResponse(
-            pending
-                .response()
-                .thenApply(result -> result.isStored() ? result : refusal.orElse(result)),
-            pending.bodyReleased()),
-        unreadableTimes(batch, records));
+    String hash = HexFormat.of().formatHex(digest.digest());
+    EventIdentity identity = new EventIdentity(batch.org(), batch.source(), "batch:" + hash);
+    return submit(
+        batch, new Submission(identity, hash, OptionalInt.of(slices.size()), records), deadline);
   }
 
   private long unreadableTimes(Delivery delivery, List<WebhookRecord> records) {
@@ -218,13 +252,14 @@ final class WebhookHandler {
       return PendingResponse.of(WebhookResponse.handshake(handshake.field(), handshake.value()));
     }
     WebhookRecord record = record(delivery, contentType, (Identified) result);
-    if (!recordLimit.fits(RecordCodec.encode(record))) {
+    if (!recordLimit.fits(record)) {
       return tooLarge("the body", record);
     }
-    Optional<WebhookResponse> refusal = months.admit(delivery.org(), List.of(record));
-    return onWriter(
-        claim(record, new Attempt(claims, deadline, refusal)),
-        unreadableTimes(delivery, List.of(record)));
+    return submit(
+        delivery,
+        new Submission(
+            record.identity(), record.contentHash(), OptionalInt.empty(), List.of(record)),
+        deadline);
   }
 
   private PendingResponse tooLarge(String subject, WebhookRecord record) {
@@ -234,97 +269,76 @@ final class WebhookHandler {
     return PendingResponse.of(WebhookResponse.problem(Problem.TOO_LARGE, detail));
   }
 
-  /** Writing to a sender may block, so it has threads of its own. */
-  private PendingResponse onWriter(PendingResponse pending, long unreadableTimes) {
-    return new PendingResponse(
-        pending
-            .response()
-            .thenApply(response -> response.withUnreadableTimes(unreadableTimes))
-            .whenCompleteAsync((response, error) -> {}, writers),
-        pending.bodyReleased());
-  }
-
-  private PendingResponse claim(WebhookRecord record, Attempt attempt) {
+  private PendingResponse submit(Delivery delivery, Submission submission, Deadline deadline) {
+    Optional<WebhookResponse> refusal = months.admit(delivery.org(), submission.records());
+    long unreadableTimes = unreadableTimes(delivery, submission.records());
     CompletableFuture<PendingResponse> claimed =
-        attempt
-            .claims()
-            .claim(
-                record.identity(),
-                attempt.deadline().remaining().dividedBy(4)) // Kafka needs the rest
-            .thenApply(claim -> publishUnlessDuplicate(record, claim, attempt));
+        claims
+            .claim(submission.identity(), deadline.remaining().dividedBy(4)) // Kafka needs the rest
+            .thenApply(claim -> publishUnlessDuplicate(submission, claim, refusal, deadline));
     return new PendingResponse(
-        claimed.thenCompose(PendingResponse::response),
+        claimed
+            .thenCompose(PendingResponse::response)
+            .thenApply(response -> response.withUnreadableTimes(unreadableTimes))
+            // Writing to a sender may block, so it has threads of its own.
+            .whenCompleteAsync((response, error) -> {}, writers),
         claimed.thenCompose(PendingResponse::bodyReleased));
   }
 
+  /** With a {@code refusal}, nothing is published, but a retry is still answered as a duplicate. */
   private PendingResponse publishUnlessDuplicate(
-      WebhookRecord record, Claim claim, Attempt attempt) {
+      Submission submission, Claim claim, Optional<WebhookResponse> refusal, Deadline deadline) {
     metrics.recordClaim(claim.outcome());
     // A pending claim changes no response: both requests go on, and the job drops the second.
     // The first request may still fail, so the second cannot rely on it.
-    boolean isDuplicate =
-        claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
-            && repeats(record, published.contentHash());
-    if (isDuplicate) {
-      return PendingResponse.of(WebhookResponse.duplicate(record.identity()));
+    if (claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
+        && submission.repeats(published.contentHash())) {
+      return PendingResponse.of(submission.duplicate());
     }
-    if (attempt.refusal().isPresent()) {
+    if (refusal.isPresent()) {
       var unused = claim.release();
-      return PendingResponse.of(attempt.refusal().get());
+      return PendingResponse.of(refusal.get());
     }
-    return publish(record, claim, attempt);
-  }
-
-  /** Returns whether a record with a known identity is a duplicate, and not a conflict. */
-  private static boolean repeats(WebhookRecord record, String earlierHash) {
-    return record.retriesDiffer() || earlierHash.equals(record.contentHash());
-  }
-
-  private PendingResponse publish(WebhookRecord record, Claim claim, Attempt attempt) {
     CompletableFuture<PublishOutcome> published =
-        publisher.publish(record, attempt.deadline().remaining());
-    EventIdentity identity = record.identity();
-    String contentHash = record.contentHash();
+        submission.records().size() == 1
+            ? publish(submission.records().get(0), deadline)
+            : batches.publish(submission.records(), record -> publish(record, deadline), deadline);
     CompletableFuture<WebhookResponse> response =
-        attempt
-            .deadline()
+        deadline
             .limit(published, TIMED_OUT)
-            .thenCompose(outcome -> respond(identity, contentHash, claim, outcome, attempt));
-    CompletableFuture<Void> bodyReleased =
+            .thenCompose(outcome -> respond(submission, claim, outcome, deadline));
+    return new PendingResponse(
+        response,
         published.thenAcceptBoth(
-            response, (outcome, sent) -> confirmLate(contentHash, claim, outcome, sent));
-    return new PendingResponse(response, bodyReleased);
+            response, (outcome, sent) -> confirmLate(submission, claim, outcome, sent)));
+  }
+
+  private CompletableFuture<PublishOutcome> publish(WebhookRecord record, Deadline deadline) {
+    return publisher
+        .publish(record, deadline.remaining())
+        .whenComplete((outcome, never) -> metrics.recordPublish(outcome));
   }
 
   private CompletableFuture<WebhookResponse> respond(
-      EventIdentity identity,
-      String contentHash,
-      Claim claim,
-      PublishOutcome outcome,
-      Attempt attempt) {
-    metrics.recordPublish(outcome);
+      Submission submission, Claim claim, PublishOutcome outcome, Deadline deadline) {
     if (outcome.isStored()) {
-      return attempt
-          .deadline()
-          .limit(claim.complete(contentHash), Transition.UNAVAILABLE)
-          .thenApply(done -> WebhookResponse.accepted(identity));
+      return deadline
+          .limit(claim.complete(submission.contentHash()), Transition.UNAVAILABLE)
+          .thenApply(done -> submission.accepted());
     }
     String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
-    if (!attempt.failed().getAndSet(true)) {
-      LOG.warn("{} is {}: {}; responded 503", identity, state, outcome.reason());
-    }
-    String detail = "the event is " + state + " by Kafka; send it again";
-    return attempt
-        .deadline()
+    LOG.warn("{} is {}: {}; responded 503", submission.identity(), state, outcome.reason());
+    metrics.failures.recordCause(outcome.reason());
+    return deadline
         .limit(claim.release(), Transition.UNAVAILABLE)
-        .thenApply(released -> WebhookResponse.notConfirmed(identity, detail));
+        .thenApply(released -> submission.notStored(state));
   }
 
   /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
   private static void confirmLate(
-      String contentHash, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
+      Submission submission, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
     if (outcome.isStored() && !sent.isStored()) {
-      var unused = claim.complete(contentHash);
+      var unused = claim.complete(submission.contentHash());
     }
   }
 

@@ -26,11 +26,6 @@ public final class ClaimService {
     this.topicId = topicId;
   }
 
-  /** Returns the same claims, {@linkplain IdempotencyStore#forBatches for a batch's elements}. */
-  public ClaimService forBatches() {
-    return new ClaimService(store.forBatches(), topicId);
-  }
-
   /** Claims an event, or gives up after the timeout. The caller completes or releases the claim. */
   public CompletableFuture<Claim> claim(EventIdentity identity, Duration timeout) {
     Optional<ClaimKey> key = topicId.get().map(id -> new ClaimKey(id, identity));

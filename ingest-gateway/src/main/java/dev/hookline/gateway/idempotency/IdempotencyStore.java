@@ -24,11 +24,6 @@ public interface IdempotencyStore extends AutoCloseable {
   /** Releases a claim if it is still pending and has the same owner. */
   CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim);
 
-  /** Returns a view for the elements of batches. They do not count as waiting requests. */
-  default IdempotencyStore forBatches() {
-    return this;
-  }
-
   /** Closes the store's connections and threads. */
   @Override
   void close();

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +35,6 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisIdempotencyStore.class);
 
-  private static final String CLAIM = script("claim.lua");
-
   private static final String RELEASE = script("release.lua");
 
   private static final String PENDING = "pending:";
@@ -47,6 +46,8 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   /** Waiting requests go on together, and must then fit into the publisher's queue. */
   private static final int MAX_WAITING = 750;
 
+  private final String gatewayId = UUID.randomUUID() + "-";
+  private final AtomicLong attempts = new AtomicLong();
   private final Semaphore waiting;
   private final RedisBatcher batcher;
   private final Duration commandTimeout;
@@ -85,21 +86,6 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
                 .build());
   }
 
-  private RedisIdempotencyStore(RedisIdempotencyStore shared, Semaphore waiting) {
-    this.waiting = waiting;
-    this.batcher = shared.batcher;
-    this.commandTimeout = shared.commandTimeout;
-    this.keyPrefix = shared.keyPrefix;
-    this.ttls = shared.ttls;
-    this.breaker = shared.breaker;
-  }
-
-  /** The window of the batches bounds the waiting commands. */
-  @Override
-  public IdempotencyStore forBatches() {
-    return new RedisIdempotencyStore(this, new Semaphore(Integer.MAX_VALUE));
-  }
-
   /** Returns the client settings. The URL selects encryption and the database. */
   static JedisClientConfig clientConfig(GatewayConfig.Redis redis) {
     int millis = Math.toIntExact(redis.timeout().toMillis());
@@ -122,9 +108,14 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
-    String owner = UUID.randomUUID().toString();
+    String owner = gatewayId + attempts.incrementAndGet();
+    SetParams ifFree = SetParams.setParams().nx().px(ttls.pending().toMillis());
+    // Redis 7 could do both in one command. A script would cost several times as much.
     return call(
-        eval(CLAIM, key, owner),
+        pipeline -> {
+          pipeline.set(keyPrefix + key, PENDING + owner, ifFree);
+          return pipeline.get(keyPrefix + key);
+        },
         commandTimeout,
         state -> outcome(key, owner, state),
         new ClaimOutcome.Unavailable());
@@ -143,7 +134,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   @Override
   public CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim) {
     return call(
-        eval(RELEASE, key, claim.owner()),
+        pipeline -> pipeline.eval(RELEASE, List.of(keyPrefix + key), List.of(claim.owner())),
         commandTimeout,
         deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OWNER,
         Transition.UNAVAILABLE);
@@ -156,9 +147,13 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private static ClaimOutcome outcome(ClaimKey key, String owner, Object state) {
     if (state == null) {
-      return new ClaimOutcome.Acquired(owner);
+      return new ClaimOutcome
+          .Unavailable(); // Redis is full, or another attempt has just released it
     }
     String text = state.toString();
+    if (text.equals(PENDING + owner)) {
+      return new ClaimOutcome.Acquired(owner);
+    }
     if (text.startsWith(DONE)) {
       return new ClaimOutcome.AlreadyPublished(text.substring(DONE.length()));
     }
@@ -167,11 +162,6 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     }
     LOG.warn("{} has a value that is not a claim; the delivery is accepted", key);
     return new ClaimOutcome.Unavailable();
-  }
-
-  private RedisBatcher.RedisCommand eval(String script, ClaimKey key, String owner) {
-    List<String> arguments = List.of(owner, Long.toString(ttls.pending().toMillis()));
-    return pipeline -> pipeline.eval(script, List.of(keyPrefix + key), arguments);
   }
 
   private <T> CompletableFuture<T> call(

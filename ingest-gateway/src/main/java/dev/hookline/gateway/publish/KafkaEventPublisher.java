@@ -101,6 +101,10 @@ public final class KafkaEventPublisher implements EventPublisher {
     // A replaced cluster issues old producer ids again, and would confirm our records as duplicates
     // of another producer's without storing them. The job drops the duplicates of retries.
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
+    // A broker handles one request of a connection at a time, and syncs each of its batches.
+    // Records
+    // that wait here instead of in the socket go into fewer and larger batches.
+    settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, (int) kafka.maxRecordSize().bytes());
     settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, kafka.buffer().bytes());

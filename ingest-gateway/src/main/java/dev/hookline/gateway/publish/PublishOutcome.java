@@ -6,7 +6,7 @@ import java.util.Locale;
 public sealed interface PublishOutcome {
   /** Whether the record is durable, so that the sender may get a 202. */
   default boolean isStored() {
-    return this instanceof Confirmed || this instanceof InOutbox;
+    return this instanceof Confirmed || this instanceof InOutbox || this instanceof AllStored;
   }
 
   /** Returns the metric label. */
@@ -26,6 +26,9 @@ public sealed interface PublishOutcome {
 
   /** PostgreSQL has committed the record. The worker forwards it to Kafka. */
   record InOutbox() implements PublishOutcome {}
+
+  /** Each record of a batch is confirmed or in the outbox. */
+  record AllStored() implements PublishOutcome {}
 
   /** The record is not stored and will not be. */
   record Failed(String reason) implements PublishOutcome {}

@@ -152,18 +152,24 @@ class BatchTest implements EventPublisher {
   }
 
   @Test
-  void oneUnconfirmedElementFailsTheBatchAndARegroupedRetrySkipsWhatIsStored() {
+  void onlyABatchThatWasStoredWithTheSameIdsIsADuplicate() {
     outcomeOfId =
         id ->
             CompletableFuture.completedFuture(
                 id.equals("2") ? new PublishOutcome.Unknown("timeout") : CONFIRMED);
-    assertRefused(lines(0, 3), 503, "1 of 3 elements");
+    assertRefused(lines(0, 3), 503, "send the batch again");
     outcomeOfId = id -> CompletableFuture.completedFuture(CONFIRMED);
     published.clear();
 
-    assertThat(send(lines(2, 4) + lines(0, 2)).fields())
-        .hasToString("{\"outcome\":\"accepted\",\"accepted\":2,\"duplicates\":2}");
-    assertThat(String.join("\n", published)).isEqualTo(lines(2, 4));
+    assertThat(send(lines(0, 3) + lines(0, 1)).fields())
+        .hasToString("{\"outcome\":\"accepted\",\"accepted\":3,\"duplicates\":1}");
+    assertThat(send(lines(0, 3)).fields())
+        .hasToString("{\"outcome\":\"duplicate\",\"accepted\":0,\"duplicates\":3}");
+    assertThat(published).hasSize(3);
+
+    describe(".", List.of("id", "other"), 10);
+    assertThat(send(lines(0, 3)).label()).isEqualTo("accepted");
+    assertThat(published).hasSize(6);
   }
 
   @Test
@@ -205,10 +211,14 @@ class BatchTest implements EventPublisher {
   }
 
   private void describe(String each, int burst) {
+    describe(each, List.of("id"), burst);
+  }
+
+  private void describe(String each, List<String> id, int burst) {
     Map<String, ?> organisation =
         Map.of(
             "secrets", Map.of("custom-a", List.of("secret")),
-            "sources", Map.of("custom-a", Map.of("signature", "token", "each", each, "id", "id")),
+            "sources", Map.of("custom-a", Map.of("signature", "token", "each", each, "id", id)),
             "rateLimit", Map.of("perSecond", "0.001", "burst", Integer.toString(burst)));
     organisations.replace(Map.of("acme", Settings.of(OrganisationConfig.class, organisation)));
   }

@@ -97,7 +97,7 @@ class MonthLimitTest implements EventPublisher {
     assertThat(published).hasSize(121);
 
     nanos.addAndGet(MonthLimit.WINDOW.toNanos());
-    assertThat(sendBatch("acme", "2010-07", 122).fields().path("accepted").asInt()).isEqualTo(1);
+    assertThat(sendBatch("acme", "2010-07", 122).status()).isEqualTo(200);
   }
 
   @Test

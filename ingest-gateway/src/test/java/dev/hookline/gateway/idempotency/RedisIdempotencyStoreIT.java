@@ -11,10 +11,7 @@ import dev.hookline.standalone.servers.Server;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -40,22 +37,6 @@ class RedisIdempotencyStoreIT extends RedisIdempotencyStoreContract {
       await("claims to work again")
           .atMost(Duration.ofMinutes(3))
           .until(() -> store.claim(key()).join() instanceof Acquired);
-    }
-  }
-
-  @Test
-  void aWholeWindowOfABatchMayWaitForRedis() {
-    try (RedisIdempotencyStore store = store(ClaimTtls.DEFAULT, Duration.ofMinutes(1))) {
-      warmUp(store);
-      IdempotencyStore batches = store.forBatches();
-      List<CompletableFuture<ClaimOutcome>> claims;
-      STACK.redis().pause();
-      try {
-        claims = Stream.generate(() -> batches.claim(key())).limit(2_000).toList();
-      } finally {
-        STACK.redis().resume();
-      }
-      assertThat(claims).allMatch(claim -> claim.join() instanceof Acquired);
     }
   }
 

@@ -224,7 +224,7 @@ public class CustomProvider implements Provider {
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
         /* hookId= */ "",
-        givenId.orElse(""),
+        /* deliveryId= */ "",
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields)).flatMap(this::parseTime),
         description.retriesDiffer());
@@ -284,7 +284,7 @@ public class CustomProvider implements Provider {
             new WebhookRecord(
                 new EventIdentity(record.identity().org(), name, newId),
                 record.hookId(),
-                id.parts().isEmpty() ? "" : newId,
+                /* deliveryId= */ "",
                 eventType,
                 record.contentType(),
                 record.receivedAt(),

@@ -37,9 +37,10 @@ public final class Timestamps {
           // Otherwise February 30 is read as February 28.
           .withResolverStyle(ResolverStyle.STRICT);
 
-  /** GitHub's usual form. An event has many such times, and {@link #FORMAT} is slow. */
-  private static final Pattern UTC_SECONDS =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ");
+  /**
+   * The usual form, with 0 for a digit. An event has many such times, and {@link #FORMAT} is slow.
+   */
+  private static final String UTC_SECONDS = "0000-00-00T00:00:00Z";
 
   private static final Pattern GITLAB_FORMAT =
       Pattern.compile("([0-9-]{10})[ T]([0-9:.]{8,18}) ?(UTC|Z|[+-][0-9:]{2,5})");
@@ -58,7 +59,9 @@ public final class Timestamps {
    * milliseconds. It has the precision and range of {@link #read}.
    */
   public static Optional<Instant> parseAny(String text) {
-    if (!EPOCH_NUMBER.matcher(text).matches()) {
+    if (isUtcSeconds(text)) {
+      return parse(text);
+    } else if (!EPOCH_NUMBER.matcher(text).matches()) {
       return parse(toIso(text));
     }
     BigDecimal number = new BigDecimal(text);
@@ -140,13 +143,20 @@ public final class Timestamps {
     }
     try {
       OffsetDateTime time =
-          UTC_SECONDS.matcher(text).matches()
-              ? ofUtcSeconds(text)
-              : FORMAT.parse(text, OffsetDateTime::from);
+          isUtcSeconds(text) ? ofUtcSeconds(text) : FORMAT.parse(text, OffsetDateTime::from);
       return Optional.of(time.toInstant());
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  private static boolean isUtcSeconds(String text) {
+    boolean matches = text.length() == UTC_SECONDS.length();
+    for (int i = 0; matches && i < text.length(); i++) {
+      char c = text.charAt(i);
+      matches = (c >= '0' && c <= '9' ? '0' : c) == UTC_SECONDS.charAt(i);
+    }
+    return matches;
   }
 
   private static OffsetDateTime ofUtcSeconds(String text) {

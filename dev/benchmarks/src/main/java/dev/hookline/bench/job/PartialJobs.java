@@ -11,6 +11,8 @@ import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
 import dev.hookline.jobs.bootstrap.StoredState;
+import dev.hookline.jobs.dedup.FirstDelivery;
+import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
@@ -21,22 +23,31 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichMapFunction;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
+import org.apache.flink.util.function.BiConsumerWithException;
+import org.apache.flink.util.function.ThrowingConsumer;
 
 /** Jobs that have only a part of the pipeline. The JobManager runs this main. */
 public final class PartialJobs {
   static final String UNPARSED = "unparsed";
   static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
 
+  static final String WITH_STATE = "with-state";
+
   private PartialJobs() {}
 
-  /** Runs the job that the first argument names, with the settings file of the second. */
+  /**
+   * Runs the job that the first argument names, with the settings file of the second. The third is
+   * the number of identities in its state.
+   */
   public static void main(String[] args) throws Exception {
     var env =
         StreamExecutionEnvironment.getExecutionEnvironment(WebhookAnalyticsMain.flinkSettings());
@@ -62,9 +73,38 @@ public final class PartialJobs {
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),
                   new DiscardingSink<>()));
+      case WITH_STATE ->
+          WebhookPipeline.define(
+              env,
+              config,
+              WebhookSource.of(config.kafka()),
+              WebhookSource.inspector(config.kafka()),
+              new WebhookNormalizer(config.lateness()),
+              new RandomState(Integer.parseInt(args[2])),
+              WebhookSinks.of(config));
       default -> throw new IllegalArgumentException("no such job: " + args[0]);
     }
     env.execute(args[0]);
+  }
+
+  /** Identities in random order, like those that the job has collected from its events. */
+  private record RandomState(int identities) implements StoredState {
+    @Override
+    public void forEachFirstDelivery(
+        BiConsumerWithException<String, FirstDelivery, Exception> action) throws Exception {
+      Random random = new Random(1);
+      for (int i = 0; i < identities; i++) {
+        String id =
+            HexFormat.of().toHexDigits(random.nextLong())
+                + HexFormat.of().toHexDigits(random.nextLong());
+        action.accept(
+            "acme:custom-backend:" + id,
+            new FirstDelivery(System.currentTimeMillis(), random.nextLong(), ""));
+      }
+    }
+
+    @Override
+    public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) {}
   }
 
   /** Encodes a row from a record's headers and body, without parsing the body. */

@@ -26,6 +26,7 @@ import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.ServerGroup;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -34,9 +35,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -59,6 +63,13 @@ public final class PipelineBench extends Benchmark {
       description = "Size of the backlog. Its first 60 %% warm up the JVM.")
   private int events = 600_000;
 
+  @Option(
+      names = "--identities",
+      paramLabel = "N",
+      description =
+          "Instead, compare the whole job on small events with N and with a million identities in its state.")
+  private int identities;
+
   private ServerGroup stack;
   private DeliveryFactory deliveries;
   private Installation installation;
@@ -70,8 +81,6 @@ public final class PipelineBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 50_000);
 
-    deliveries = DeliveryFactory.averaging(BODY_BYTES);
-    report.add("bodies, bytes", deliveries.averageBytes());
     try (ServerGroup servers =
         ServerGroup.builder(directory.root(), DIST)
             .servers(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
@@ -79,21 +88,65 @@ public final class PipelineBench extends Benchmark {
       stack = servers;
       installation = installation();
       InstallationMigrator.apply(installation);
-      append(events);
       try (WebhookLog log = new WebhookLog(installation.kafka())) {
         committedRecords = () -> log.committed().values().stream().mapToLong(Long::longValue).sum();
-        compare();
+        if (identities > 0) {
+          compareStates();
+        } else {
+          compare();
+        }
       }
     }
   }
 
+  private void compareStates() throws IOException {
+    append(events, any -> DeliveryFactory.smallRecord());
+    double small = drainWithState(1_000_000);
+    reset();
+    report.atLeast("large state / small state", drainWithState(identities) / small, 0.7);
+  }
+
+  /** The job fills its state, and then reads the backlog. Afterwards all of Flink is killed. */
+  private double drainWithState(int count) {
+    String variant = "%,d identities".formatted(count);
+    progress("filling the state with " + variant);
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITH_STATE, count))) {
+      FlinkResult.await(Duration.ofHours(1), flink.rest()::latestCheckpoint);
+      double rate = drain(variant, flink);
+      await(flink, sample -> sample.count() == events);
+      report.add(
+          variant + ": checkpoints, bytes/identity", (double) checkpointBytes() / (count + events));
+      flink.kill();
+      long restarted = System.nanoTime();
+      flink.restart();
+      FlinkResult.await(Duration.ofMinutes(30), flink.rest()::runningJob);
+      report.add(variant + ": from the restart until the job runs, s", secondsSince(restarted));
+      return rate;
+    }
+  }
+
+  /** A file that a checkpoint has just removed has the length 0. */
+  private long checkpointBytes() {
+    return size(stack.directory().data("flink").resolve("state").toFile());
+  }
+
+  private static long size(File file) {
+    File[] children = file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(PipelineBench::size).sum();
+  }
+
   private void compare() throws IOException, InterruptedException {
-    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
+    deliveries = DeliveryFactory.averaging(BODY_BYTES);
+    report.add("bodies, bytes", deliveries.averageBytes());
+    append(events, deliveries::record);
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE, 0))) {
       drain("(c) job without ClickHouse", flink);
     }
     reset();
     double sinkRate;
-    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED))) {
+    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED, 0))) {
       sinkRate = drain("(a) sink alone", flink);
     }
     reset();
@@ -161,7 +214,7 @@ public final class PipelineBench extends Benchmark {
   private void failover(FlinkCluster flink) {
     await(flink, sample -> sample.count() == events);
     flink.kill();
-    append(events / 4);
+    append(events / 4, deliveries::record);
     long totalEvents = events + events / 4L;
     progress("(b) after a failover");
     long restarted = System.nanoTime();
@@ -188,12 +241,12 @@ public final class PipelineBench extends Benchmark {
     return sample;
   }
 
-  private void append(int count) {
+  private void append(int count, IntFunction<ProducerRecord<byte[], byte[]>> records) {
     progress("writing " + count + " records");
     try (var producer = DeliveryFactory.producer(installation.kafka().bootstrapServers())) {
       for (int number = 0; number < count; number++) {
         // If a send fails, no job reaches the end of the backlog, and the benchmark fails.
-        var unused = producer.send(deliveries.record(number));
+        var unused = producer.send(records.apply(number));
       }
     }
   }
@@ -261,7 +314,7 @@ public final class PipelineBench extends Benchmark {
   }
 
   /** Returns one of the {@link PartialJobs}, with the classes of the real job's jar. */
-  private static FlinkJob partialJob(String name) {
+  private static FlinkJob partialJob(String name, int identities) {
     Path benchmarksJar =
         Path.of(
             URI.create(
@@ -269,7 +322,7 @@ public final class PipelineBench extends Benchmark {
     return new FlinkJob(
         List.of(DIST.resolve("job/flink-jobs.jar"), benchmarksJar),
         PartialJobs.class.getName(),
-        List.of(name, SETTINGS.toString()),
+        List.of(name, SETTINGS.toString(), Integer.toString(identities)),
         Map.of(),
         1);
   }

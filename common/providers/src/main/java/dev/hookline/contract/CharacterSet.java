@@ -1,0 +1,32 @@
+package dev.hookline.contract;
+
+/**
+ * Some ASCII characters. Each event has several texts to check, and a regular expression is slow.
+ */
+final class CharacterSet {
+
+  private final boolean[] members = new boolean[128];
+
+  /** Takes the set as a regular expression for one character, such as {@code [a-z]}. */
+  CharacterSet(String regex) {
+    for (char c = 0; c < members.length; c++) {
+      members[c] = String.valueOf(c).matches(regex);
+    }
+  }
+
+  /**
+   * Returns whether a text has only these characters, and a length in the range; false for null.
+   */
+  boolean matches(String text, int minLength, int maxLength) {
+    if (text == null || text.length() < minLength || text.length() > maxLength) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c >= members.length || !members[c]) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

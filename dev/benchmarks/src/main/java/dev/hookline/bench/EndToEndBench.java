@@ -1,0 +1,146 @@
+package dev.hookline.bench;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.supervisor.Supervisor;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures the whole stack from HTTP to a visible row. The CPU of the senders does not count. */
+@Command(
+    name = "end-to-end",
+    description = "Post single events and batches to a whole stack, as fast as their rows appear.")
+public final class EndToEndBench extends Benchmark {
+
+  private static final String TOKEN = UUID.randomUUID().toString();
+
+  /** The senders pause while this many acknowledged events have no row. */
+  private static final int MAX_BACKLOG = 100_000;
+
+  private record Workload(String name, int bytes, int eventsPerRequest, int connections) {}
+
+  @Option(names = "--seconds", description = "The length of each measurement, and of its warm-up.")
+  private int seconds = 60;
+
+  private final AtomicLong sent = new AtomicLong();
+  private volatile long visible;
+  private URI url;
+  private ClickHouseClient writer;
+
+  @Override
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
+    requireAtLeast("--seconds", seconds, 5);
+    System.setProperty("http.maxConnections", "256");
+    Path settings =
+        Files.writeString(
+            directory.root().resolve("gateway.yaml"),
+            Files.readString(ROOT.resolve("conf/demo.yaml"))
+                + "  bench: {secrets: {custom-backend: ["
+                + TOKEN
+                + "]}}\n");
+    try (Supervisor stack = startStack(directory, settings, /* sync= */ true)) {
+      url = stack.installation().gateway().resolve("/webhooks/custom-backend/bench");
+      writer = stack.installation().requireWriter();
+      measure(stack, new Workload("batches of 500 × 500 bytes", 500, 500, 8));
+      String bytes =
+          "SELECT sum(bytes_on_disk) / sum(rows) FROM system.parts WHERE active AND table = 'normalized_events'";
+      report.add("stored bytes for an event of 500 bytes", writer.one(Sql.of(bytes), Double.class));
+      measure(stack, new Workload("single requests of 2 kB", 2_000, 1, 256));
+    }
+  }
+
+  private void measure(Supervisor stack, Workload workload) throws InterruptedException {
+    progress(workload.name());
+    flood(workload);
+    CpuTimes cpu = CpuTimes.of(stack.processes());
+    long first = sent.get();
+    long start = System.nanoTime();
+    flood(workload);
+    report.add(workload.name() + ", events/s", (sent.get() - first) / secondsSince(start));
+    cpu.reportPerEvent(workload.name(), sent.get() - first, report);
+  }
+
+  /** Sends for the length of a measurement, and returns when each event has its row. */
+  private void flood(Workload workload) throws InterruptedException {
+    long deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<CompletableFuture<Void>> senders = new ArrayList<>();
+      for (int i = 0; i < workload.connections(); i++) {
+        senders.add(CompletableFuture.runAsync(() -> send(workload, deadline), threads));
+      }
+      while (!senders.stream().allMatch(CompletableFuture::isDone)) {
+        visible = rows();
+        Thread.sleep(300);
+      }
+      senders.forEach(CompletableFuture::join);
+    } finally {
+      threads.shutdownNow();
+    }
+    if (CountSample.await(this::rows, sample -> sample.count() >= sent.get()).count()
+        > sent.get()) {
+      throw HooklineException.error("ClickHouse has more rows than events were sent");
+    }
+  }
+
+  private long rows() {
+    return writer.one(Sql.of("SELECT count() FROM normalized_events"), Long.class);
+  }
+
+  /** Repeats a request until it is stored, as a sender must. */
+  private void send(Workload workload, long deadline) {
+    while (System.nanoTime() - deadline < 0) {
+      if (sent.get() - visible > MAX_BACKLOG) {
+        LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        continue;
+      }
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      for (int i = 0; i < workload.eventsPerRequest(); i++) {
+        body.writeBytes(SmallEvents.body(SmallEvents.id(), workload.bytes()));
+      }
+      for (int attempt = 1; post(body.toByteArray()) != HttpURLConnection.HTTP_OK; attempt++) {
+        if (attempt == 10) {
+          throw HooklineException.error("the gateway keeps refusing a request; see target/bench");
+        }
+        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+      }
+      sent.addAndGet(workload.eventsPerRequest());
+    }
+  }
+
+  /** The newer clients would take much of the CPU away from the stack. */
+  private int post(byte[] body) {
+    try {
+      HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection();
+      request.setReadTimeout(60_000);
+      request.setRequestProperty("Authorization", "Bearer " + TOKEN);
+      request.setRequestProperty("Content-Type", "application/json");
+      request.setDoOutput(true);
+      request.getOutputStream().write(body);
+      if (request.getResponseCode() == HttpURLConnection.HTTP_OK) {
+        request.getInputStream().close();
+      }
+      return request.getResponseCode();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
