@@ -2,7 +2,7 @@
 -- order: 610
 -- chart: bar
 -- unit: events
--- about: This organisation's events, each counted once, by when they happened. An event from before this range is not shown here, even if it has just arrived; see Sources.
+-- about: This organisation's events, by when they happened. Each is counted once. An event from before this range is not shown here, even if it has just arrived; see Sources.
 SELECT p.period_start AS period_start, e.events AS events
 FROM internal_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

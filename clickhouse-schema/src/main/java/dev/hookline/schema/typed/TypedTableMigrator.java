@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
@@ -148,12 +149,14 @@ public final class TypedTableMigrator {
   /** ClickHouse has a tz database of its own. With an unknown zone, each insert would fail. */
   private void requireKnownTimeZones(TypedTable table) {
     for (TypedColumn column : table.columns()) {
-      Sql known = Sql.of("SELECT time_zone FROM system.time_zones WHERE time_zone = {zone:String}");
-      if (!column.timeZone().equals(TypedColumn.UTC)
-          && client.strings(known.bind("zone", column.timeZone())).isEmpty()) {
+      try {
+        if (!column.timeZone().equals(TypedColumn.UTC)) {
+          client.strings(
+              Sql.of("SELECT toString(now(), {zone:String})").bind("zone", column.timeZone()));
+        }
+      } catch (ClickHouseException e) {
         throw HooklineException.error(
-            "columns.%s.timeZone: ClickHouse does not know %s; see system.time_zones"
-                .formatted(column.name(), column.timeZone()));
+            "columns.%s.timeZone: %s".formatted(column.name(), e.getMessage()), e);
       }
     }
   }

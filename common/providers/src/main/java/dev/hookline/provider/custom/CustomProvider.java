@@ -224,7 +224,9 @@ public class CustomProvider implements Provider {
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
         /* hookId= */ "",
-        /* deliveryId= */ "",
+        // A custom source has no id of its deliveries, and a copy of the event's id would cost
+        // disk.
+        CustomSources.isCustom(name) ? "" : givenId.orElse(""),
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields)).flatMap(this::parseTime),
         description.retriesDiffer());
@@ -321,7 +323,8 @@ public class CustomProvider implements Provider {
       return ContentHash.ofEvent(
           type.isEmpty() ? DEFAULT_TYPE : webhook.eventType(), webhook.body());
     }
-    return id.read(header -> Optional.empty(), fields(ContentType.JSON, webhook.body()))
+    return id.read(
+            header -> Optional.of(webhook.deliveryId()), fields(ContentType.JSON, webhook.body()))
         .filter(Labels::isLabel)
         .orElse(webhook.deliveryId());
   }

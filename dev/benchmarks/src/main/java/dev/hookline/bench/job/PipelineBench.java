@@ -26,7 +26,6 @@ import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.ServerGroup;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
@@ -114,8 +112,8 @@ public final class PipelineBench extends Benchmark {
       FlinkResult.await(Duration.ofHours(1), flink.rest()::latestCheckpoint);
       double rate = drain(variant, flink);
       await(flink, sample -> sample.count() == events);
-      report.add(
-          variant + ": checkpoints, bytes/identity", (double) checkpointBytes() / (count + events));
+      long bytes = flink.rest().latestCheckpoint().value().orElseThrow().stateBytes();
+      report.add(variant + ": state, bytes/identity", (double) bytes / (count + events));
       flink.kill();
       long restarted = System.nanoTime();
       flink.restart();
@@ -123,18 +121,6 @@ public final class PipelineBench extends Benchmark {
       report.add(variant + ": from the restart until the job runs, s", secondsSince(restarted));
       return rate;
     }
-  }
-
-  /** A file that a checkpoint has just removed has the length 0. */
-  private long checkpointBytes() {
-    return size(stack.directory().data("flink").resolve("state").toFile());
-  }
-
-  private static long size(File file) {
-    File[] children = file.listFiles();
-    return children == null
-        ? file.length()
-        : Stream.of(children).mapToLong(PipelineBench::size).sum();
   }
 
   private void compare() throws IOException, InterruptedException {
