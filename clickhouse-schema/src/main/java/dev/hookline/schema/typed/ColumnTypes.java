@@ -20,11 +20,15 @@ final class ColumnTypes {
   private static final String IS_NUMBER =
       "match(${text}, '^[-+]?[0-9]*[.]?[0-9]+([eE][-+]?[0-9]{1,3})?$')";
 
-  /** ClickHouse cuts a number off at the scale, which would make a tiny fraction look whole. */
+  /**
+   * Plain digits skip the decimal, whose 256-bit arithmetic is slow. ClickHouse cuts a number off at
+   * the scale, which would make a tiny fraction look whole.
+   */
   private static final String INTEGER =
       """
-      accurateCastOrNull(toInt256(if(${number} = trunc(${number})
-          AND NOT match(${text}, '[.][0-9]{38}0*[1-9]|[1-9].*[eE]-'), ${number}, NULL)), '%s')""";
+      if(match(ifNull(${text}, '0'), '^-?[0-9]{1,18}$'), accurateCastOrNull(toInt64OrNull(${text}), '%s'),
+          accurateCastOrNull(toInt256(if(${number} = trunc(${number})
+          AND NOT match(${text}, '[.][0-9]{38}0*[1-9]|[1-9].*[eE]-'), ${number}, NULL)), '%1$s'))""";
 
   /** A cast checks only the range of the underlying integer, and not the precision. */
   private static final String ROUNDED_DECIMAL =
