@@ -61,7 +61,12 @@ export const watchSources = poller(async (isOutdated) => {
     created = tableCard("wide", TITLE, ABOUT, COLUMNS, sources.map(sourceRow));
     created.append(...sources.flatMap(notes));
   } catch (error) {
-    created = card("wide", TITLE, ABOUT, element("p", { class: "none" }, `Unknown. ${error.message}`));
+    created = card(
+      "wide",
+      TITLE,
+      ABOUT,
+      element("p", { class: "none" }, `Unknown. ${error.message}`),
+    );
   }
   if (isOutdated()) return null;
   if (sourceCards.firstChild) replaceIfChanged(sourceCards.firstChild, created);

@@ -20,7 +20,14 @@ const TRACE_PAGES = ["change", "deployment", "incident", "issue"];
 const EVENT_PAGES = ["pipeline", "setup"];
 /** Without such a source, the Pipeline page starts with these panels and then these cards. */
 const LEADING_PANELS = ["events", "event-types"];
-const EVENTS_FIRST = [sourceCards, latestEventsCard, refusalCards, tableSummaryCards, pipelineCard, alertCards];
+const EVENTS_FIRST = [
+  sourceCards,
+  latestEventsCard,
+  refusalCards,
+  tableSummaryCards,
+  pipelineCard,
+  alertCards,
+];
 const FILTERS = [
   {
     name: "team",

@@ -207,7 +207,12 @@ function showCards(content, cards) {
     cards.forEach((created, i) => replaceIfChanged(old[i], created));
   } else {
     const kept = (selector) => content.querySelectorAll(selector);
-    content.replaceChildren(sourceCards, ...kept("#refusals"), ...cards, ...kept("#pipeline, #alerts"));
+    content.replaceChildren(
+      sourceCards,
+      ...kept("#refusals"),
+      ...cards,
+      ...kept("#pipeline, #alerts"),
+    );
   }
 }
 
