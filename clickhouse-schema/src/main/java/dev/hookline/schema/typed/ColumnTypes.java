@@ -21,8 +21,8 @@ final class ColumnTypes {
       "match(${text}, '^[-+]?[0-9]*[.]?[0-9]+([eE][-+]?[0-9]{1,3})?$')";
 
   /**
-   * Plain digits skip the decimal, whose 256-bit arithmetic is slow. ClickHouse cuts a number off at
-   * the scale, which would make a tiny fraction look whole.
+   * Plain digits skip the decimal, whose 256-bit arithmetic is slow. ClickHouse cuts a number off
+   * at the scale, which would make a tiny fraction look whole.
    */
   private static final String INTEGER =
       """
