@@ -258,7 +258,7 @@ class DerivedTableServiceIT {
     Files.writeString(
         folder.resolve("paid.yaml"),
         "source: custom-shop\ncolumns: {amount: {path: amount, type: Int64}}");
-    assertThat(apply()).singleElement().asString().contains("paid.yaml", "is no typed table");
+    assertThat(apply()).singleElement().asString().contains("paid.yaml", "is another table");
 
     Files.delete(folder.resolve("paid.sql"));
     write("a_total", HEADER + "SELECT sum(amount) AS total FROM hookline_own.paid");

@@ -43,6 +43,9 @@ class StatusReaderIT {
               Optional.empty());
       Status before = reader.read();
       assertThat(before.figures()).containsEntry(Figure.FUTURE_EVENTS, 1.0);
+      assertThat(before.concerns)
+          .as("a conflict of a custom source is no green state")
+          .anyMatch(concern -> concern.reason().contains("acme/custom-shop"));
       assertThat(before.warnings).noneMatch(line -> line.contains("NTP"));
       assertThat(before.problems().toString())
           .contains("skip the block")
@@ -65,7 +68,7 @@ class StatusReaderIT {
             URI.create(server.httpUrl()), server.user(), server.password(), "default");
     Stream.of(
             "CREATE TABLE internal_events_unmerged ENGINE = MergeTree ORDER BY () AS SELECT now() AS received_at, 1 AS payload_size, 'future' AS event_time_source",
-            "CREATE VIEW v_rejected_events AS SELECT '' AS state, '' AS reason",
+            "CREATE VIEW v_rejected_events AS SELECT 'open' AS state, 'identity_conflict' AS reason, 'acme' AS org, 'custom-shop' AS source",
             "CREATE VIEW v_completeness AS SELECT 0 AS missing")
         .map(Sql::of)
         .forEach(client::execute);

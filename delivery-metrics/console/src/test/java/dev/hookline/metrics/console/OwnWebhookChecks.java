@@ -34,12 +34,14 @@ abstract class OwnWebhookChecks {
     assertThat(browser.texts(TABS)).containsExactly("Pipeline", "Setup");
     browser.awaitText("#latest-events", "evt_1");
     browser.awaitText("#table-summaries", "None yet");
+    browser.awaitText("#sources", "/webhooks/custom-stripe/paying");
     assertThat(browser.texts("#page h2"))
-        .startsWith("Stored events", "Event types", "Latest events");
+        .startsWith("Sources", "Stored events", "Event types", "Latest events");
     console.assertAccessible();
 
     browser.click("nav [data-page=setup]");
     browser.awaitText("#setup-custom-stripe", "1 received");
+    browser.awaitText("#sources", "/webhooks/custom-stripe/paying");
     assertThat(browser.texts("#page").get(0)).doesNotContain("catalog", "import", "connect stripe");
 
     browser.evaluate("import('./url.js').then(url => url.navigate('?org=calm'))");

@@ -99,9 +99,9 @@ public final class PipelineBench extends Benchmark {
 
   private void compareStates() throws IOException {
     append(events, any -> DeliveryFactory.smallRecord());
-    double small = drainWithState(1_000_000);
+    double large = drainWithState(identities);
     reset();
-    report.atLeast("large state / small state", drainWithState(identities) / small, 0.7);
+    report.atLeast("large state / small state", large / drainWithState(1_000_000), 0.7);
   }
 
   /** The job fills its state, and then reads the backlog. Afterwards all of Flink is killed. */
