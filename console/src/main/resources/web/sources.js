@@ -34,7 +34,7 @@ function sourceRow({ source, url, lastHour, lastDay, lastReceived, refusals, con
     count(lastHour),
     count(lastDay),
     { ...cell(lastReceived), text: lastReceived.slice(0, 19).replace("T", " ") || "–" },
-    problemCount(refusals),
+    Number.isInteger(refusals) ? problemCount(refusals) : cell("unknown"),
     problemCount(conflicts),
   ];
 }

@@ -147,8 +147,8 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private static ClaimOutcome outcome(ClaimKey key, String owner, Object state) {
     if (state == null) {
-      return new ClaimOutcome
-          .Unavailable(); // Redis is full, or another attempt has just released it
+      // Redis is full, or another attempt has just released the claim.
+      return new ClaimOutcome.Unavailable();
     }
     String text = state.toString();
     if (text.equals(PENDING + owner)) {

@@ -102,8 +102,7 @@ public final class KafkaEventPublisher implements EventPublisher {
     // of another producer's without storing them. The job drops the duplicates of retries.
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
     // A broker handles one request of a connection at a time, and syncs each of its batches.
-    // Records
-    // that wait here instead of in the socket go into fewer and larger batches.
+    // Records that wait here instead of in the socket go into fewer and larger batches.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, (int) kafka.maxRecordSize().bytes());

@@ -1,6 +1,7 @@
 package dev.hookline.panels;
 
 import dev.hookline.clients.Numbers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has arrived from one source of an organisation.
@@ -9,7 +10,8 @@ import dev.hookline.clients.Numbers;
  *     knows
  * @param lastHour the events that were stored, by their time of receipt
  * @param lastReceived in ISO 8601; empty if there was no event in the last day
- * @param refusals the requests that the gateway has refused since its start
+ * @param refusals the requests that the gateway has refused since its start; null if it has never
+ *     responded
  * @param conflicts the open conflicts
  * @param timeWarning empty unless the source's description names a time that cannot be read
  */
@@ -20,7 +22,7 @@ public record SourceSummary(
     long lastHour,
     long lastDay,
     String lastReceived,
-    long refusals,
+    @Nullable Long refusals,
     long conflicts,
     String timeWarning) {
 

@@ -57,6 +57,10 @@ public final class SourceSummaryReader {
     String org = name.substring(0, name.indexOf('/'));
     String source = name.substring(org.length() + 1);
     List<JsonNode> secrets = entriesOf(name, gateway.path("secrets"));
+    Long refusals =
+        entriesOf(name, gateway.path("refusals")).stream()
+            .mapToLong(entry -> entry.path("count").asLong())
+            .sum();
     long withoutTime = counts.path("without_time").asLong();
     // The warning ends soon after a correction. A few events, such as deletions, may have no time.
     boolean lacksTimes =
@@ -70,9 +74,7 @@ public final class SourceSummaryReader {
         counts.path("last_hour").asLong(),
         counts.path("last_day").asLong(),
         counts.path("last_received").asText(),
-        entriesOf(name, gateway.path("refusals")).stream()
-            .mapToLong(entry -> entry.path("count").asLong())
-            .sum(),
+        gateway.isMissingNode() ? null : refusals,
         counts.path("conflicts").asLong(),
         lacksTimes ? SourceSummary.unreadableTimes(withoutTime) : "");
   }

@@ -3,6 +3,7 @@ package dev.hookline.panels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -60,5 +61,9 @@ class SourceSummaryReaderIT {
             "/webhooks/custom-gone/acme 0 0 0 1 ",
             "/webhooks/custom-new/acme 0 0 3 0 ",
             "/webhooks/custom-timeless/acme 1 1 0 0 ");
+    assertThat(new SourceSummaryReader(database.analyst()).read("acme", MissingNode.getInstance()))
+        .as("without the gateway, the refusals are unknown")
+        .extracting(SourceSummary::refusals)
+        .containsOnlyNulls();
   }
 }

@@ -224,8 +224,7 @@ public class CustomProvider implements Provider {
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
         /* hookId= */ "",
-        // A custom source has no id of its deliveries, and a copy of the event's id would cost
-        // disk.
+        // A custom source has no delivery id, and a copy of the event id would waste disk.
         CustomSources.isCustom(name) ? "" : givenId.orElse(""),
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields)).flatMap(this::parseTime),

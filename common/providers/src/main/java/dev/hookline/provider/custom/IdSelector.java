@@ -26,8 +26,10 @@ record IdSelector(List<Selector> parts) {
   /** Like {@link #read}, but takes a first part that is a header from the id that the event had. */
   Optional<String> readAgain(String oldId, Fields fields) {
     RequestHeaders none = name -> Optional.empty();
-    if (parts.size() == 1 || !parts.get(0).isHeader()) {
-      return parts.get(0).isHeader() ? Optional.of(oldId) : read(none, fields);
+    if (!parts.get(0).isHeader()) {
+      return read(none, fields);
+    } else if (parts.size() == 1) {
+      return Optional.of(oldId);
     }
     String firstPart = oldId.replaceFirst(":.*", "").replace("%3A", ":").replace("%25", "%");
     return join(Optional.of(firstPart), none, fields)

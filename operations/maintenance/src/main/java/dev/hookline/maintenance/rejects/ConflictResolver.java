@@ -43,8 +43,7 @@ final class ConflictResolver {
                 () ->
                     new NotReplayableException(
                         "the description's 'id' needs a field that the body lacks, or a header, which is not stored; have the sender redeliver it"));
-    // The first body keeps its row under the old id, so its retry must not get a row under a new
-    // one.
+    // The first body keeps its row under the old id, so its retry must not get a second row.
     String counted =
         table
             .countedPayload(old)
