@@ -65,7 +65,10 @@ public final class WebhookAnalyticsMain {
     settings.setString(
         "state.backend.rocksdb.compression.per.level",
         "NO_COMPRESSION;NO_COMPRESSION;NO_COMPRESSION;SNAPPY_COMPRESSION");
-    settings.setString("state.backend.rocksdb.options-factory", ManifestLimit.class.getName());
+    // With Flink's 2 threads only one compaction runs at a time. In a large state, level 0 would
+    // then grow behind the deeper levels, and each lookup reads a filter of each of its files.
+    settings.setString("state.backend.rocksdb.thread.num", "4");
+    settings.setString("state.backend.rocksdb.options-factory", RocksDbLimits.class.getName());
     // An SST file with a single key overlaps no other file, so RocksDB never merges it
     // (FLINK-26050). At a low rate, each event would add a file to every later checkpoint.
     settings.setString("state.backend.rocksdb.manual-compaction.min-interval", "1 min");
