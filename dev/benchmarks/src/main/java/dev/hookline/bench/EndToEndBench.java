@@ -4,6 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,6 +46,7 @@ public final class EndToEndBench extends Benchmark {
   private volatile long visible;
   private URI url;
   private ClickHouseClient writer;
+  private Path kafkaData;
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
@@ -59,23 +62,48 @@ public final class EndToEndBench extends Benchmark {
     try (Supervisor stack = startStack(directory, settings, /* sync= */ true)) {
       url = stack.installation().gateway().resolve("/webhooks/custom-backend/bench");
       writer = stack.installation().requireWriter();
+      kafkaData = directory.data(ServerType.KAFKA.label()).resolve("data");
       measure(stack, new Workload("batches of 500 × 500 bytes", 500, 500, 8));
-      String bytes =
-          "SELECT sum(bytes_on_disk) / sum(rows) FROM system.parts WHERE active AND table = 'normalized_events'";
-      report.add("stored bytes for an event of 500 bytes", writer.one(Sql.of(bytes), Double.class));
       measure(stack, new Workload("single requests of 2 kB", 2_000, 1, 256));
     }
   }
 
-  private void measure(Supervisor stack, Workload workload) throws InterruptedException {
+  private void measure(Supervisor stack, Workload workload)
+      throws IOException, InterruptedException {
     progress(workload.name());
     flood(workload);
     CpuTimes cpu = CpuTimes.of(stack.processes());
     long first = sent.get();
+    long kafkaBefore = kafkaBytes();
+    long clickHouseBefore = clickHouseBytes();
     long start = System.nanoTime();
     flood(workload);
-    report.add(workload.name() + ", events/s", (sent.get() - first) / secondsSince(start));
-    cpu.reportPerEvent(workload.name(), sent.get() - first, report);
+    long events = sent.get() - first;
+    report.add(workload.name() + ", events/s", events / secondsSince(start));
+    cpu.reportPerEvent(workload.name(), events, report);
+    report.add(
+        workload.name() + ": in Kafka, bytes/event",
+        (double) (kafkaBytes() - kafkaBefore) / events);
+    report.add(
+        workload.name() + ": in ClickHouse, bytes/event",
+        (double) (clickHouseBytes() - clickHouseBefore) / events);
+  }
+
+  /** Sums the segments. Their indexes are left out, because Kafka preallocates them. */
+  private long kafkaBytes() throws IOException {
+    try (Stream<Path> files = Files.walk(kafkaData)) {
+      return files
+          .filter(file -> file.toString().endsWith(".log"))
+          .mapToLong(file -> file.toFile().length())
+          .sum();
+    }
+  }
+
+  private long clickHouseBytes() {
+    return writer.one(
+        Sql.of(
+            "SELECT sum(bytes_on_disk) FROM system.parts WHERE active AND table = 'normalized_events'"),
+        Long.class);
   }
 
   /** Sends for the length of a measurement, and returns when each event has its row. */

@@ -17,6 +17,7 @@ import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.Settings;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -108,19 +110,31 @@ public final class PipelineBench extends Benchmark {
   private double drainWithState(int count) {
     String variant = "%,d identities".formatted(count);
     progress("filling the state with " + variant);
+    Instant started = Instant.now();
     try (FlinkCluster flink = start(partialJob(PartialJobs.WITH_STATE, count))) {
-      FlinkResult.await(Duration.ofHours(1), flink.rest()::latestCheckpoint);
+      report.add(variant + ": bootstrap, s", secondsUntilCheckpoint(flink, started));
       double rate = drain(variant, flink);
       await(flink, sample -> sample.count() == events);
       long bytes = flink.rest().latestCheckpoint().value().orElseThrow().stateBytes();
       report.add(variant + ": state, bytes/identity", (double) bytes / (count + events));
       flink.kill();
-      long restarted = System.nanoTime();
+      Instant restarted = Instant.now();
       flink.restart();
-      FlinkResult.await(Duration.ofMinutes(30), flink.rest()::runningJob);
-      report.add(variant + ": from the restart until the job runs, s", secondsSince(restarted));
+      report.add(variant + ": restore, s", secondsUntilCheckpoint(flink, restarted));
       return rate;
     }
+  }
+
+  /**
+   * Flink calls a job running while its tasks still load their state, so a checkpoint is the proof.
+   */
+  private static double secondsUntilCheckpoint(FlinkCluster flink, Instant start) {
+    Polling.await("a checkpoint", Duration.ofHours(1))
+        .pollInterval(Duration.ofMillis(500))
+        .until(
+            () -> flink.rest().latestCheckpoint().value(),
+            latest -> latest.filter(one -> one.triggeredAt().isAfter(start)).isPresent());
+    return Duration.between(start, Instant.now()).toMillis() / 1e3;
   }
 
   private void compare() throws IOException, InterruptedException {
