@@ -10,6 +10,7 @@ import dev.hookline.model.Origin;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEventReader;
+import dev.hookline.provider.custom.CustomSources;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -45,6 +46,10 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   private static final List<Side> SIDES = List.of(Side.values());
+
+  /** A custom source makes no objects, so its payloads need not be read. */
+  private static final String MAY_HAVE_OBJECTS =
+      "NOT startsWith(source, '" + CustomSources.PREFIX + "')";
 
   /**
    * A row of a group.
@@ -129,7 +134,8 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   private List<ObjectFindings> compare(UnaryOperator<String> filter) {
-    new StoredEventReader(clickHouse).read(filter, parameters(), this::add);
+    new StoredEventReader(clickHouse)
+        .read(page -> filter.apply(page) + " AND " + MAY_HAVE_OBJECTS, parameters(), this::add);
     progress.accept("comparing objects");
     byObject.fold(ObjectRows::new, ObjectRows::add, this::compareObject);
     compared.values().forEach(TableComparison::lookUp);
