@@ -2,9 +2,13 @@ package dev.hookline.gateway.http;
 
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.publish.PublishOutcome;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,8 +19,9 @@ import java.util.function.Function;
 
 /**
  * Passes the elements of all batches through one sliding window, so that the publisher's queue
- * keeps room for single deliveries. Batches take turns, so a small batch does not wait for a large
- * batch. Thread-safe.
+ * keeps room for single deliveries. The organisations take turns, and so do the batches of one
+ * organisation, so a small batch waits neither for a large one nor for many of another sender.
+ * Thread-safe.
  */
 final class BatchWindow {
 
@@ -33,7 +38,10 @@ final class BatchWindow {
 
   private final Semaphore slots = new Semaphore(SIZE);
 
-  /** The queue holds one task for each batch. The thread ends when it is idle. */
+  /** The unfinished batches of each organisation. Only the thread of {@link #turns} uses it. */
+  private final Map<String, Queue<Batch>> waiting = new HashMap<>();
+
+  /** The queue holds at most one task for each batch. The thread ends when it is idle. */
   private final Executor turns =
       new ThreadPoolExecutor(
           0,
@@ -50,12 +58,36 @@ final class BatchWindow {
    * @return completes when no record is in use any more; with a success only if all are stored
    */
   CompletableFuture<PublishOutcome> publish(
+      String org,
       List<WebhookRecord> records,
       Function<WebhookRecord, CompletableFuture<PublishOutcome>> publish,
       Deadline deadline) {
     Batch batch = new Batch(records, publish, deadline);
-    turns.execute(batch::takeTurn);
+    turns.execute(() -> add(org, batch));
     return batch.done;
+  }
+
+  private void add(String org, Batch batch) {
+    Queue<Batch> batches = waiting.computeIfAbsent(org, any -> new ArrayDeque<>());
+    batches.add(batch);
+    if (batches.size() == 1) {
+      takeTurn(org);
+    }
+  }
+
+  private void takeTurn(String org) {
+    Queue<Batch> batches = waiting.get(org);
+    Batch batch = batches.remove();
+    if (batch.startSome()) {
+      batches.add(batch);
+    } else {
+      batch.end();
+    }
+    if (batches.isEmpty()) {
+      waiting.remove(org);
+    } else {
+      turns.execute(() -> takeTurn(org));
+    }
   }
 
   private final class Batch {
@@ -76,21 +108,24 @@ final class BatchWindow {
       this.deadline = deadline;
     }
 
-    /** Starts some records. After the last record, a failure or the deadline, it ends the batch. */
-    void takeTurn() {
+    /** Returns false after the last record, a failure or the deadline. */
+    boolean startSome() {
       int count = Math.min(TURN, records.size() - next);
-      if (count > 0 && failure.isEmpty() && awaitSlots(count)) {
-        CompletableFuture<?>[] outcomes =
-            records.subList(next, next + count).stream()
-                .map(this::start)
-                .toArray(CompletableFuture<?>[]::new);
-        started.add(
-            CompletableFuture.allOf(outcomes)
-                .whenComplete((nothing, error) -> slots.release(count)));
-        next += count;
-        turns.execute(this::takeTurn);
-        return;
+      if (count == 0 || failure.isPresent() || !awaitSlots(count)) {
+        return false;
       }
+      CompletableFuture<?>[] outcomes =
+          records.subList(next, next + count).stream()
+              .map(this::start)
+              .toArray(CompletableFuture<?>[]::new);
+      started.add(
+          CompletableFuture.allOf(outcomes).whenComplete((nothing, error) -> slots.release(count)));
+      next += count;
+      return next < records.size();
+    }
+
+    /** Completes the batch as soon as all records that it has started have an outcome. */
+    void end() {
       var unused =
           CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new))
               .handle(

@@ -204,7 +204,8 @@ final class WebhookHandler {
     // A large batch takes several checkpoints, and each should get only some of its months.
     records.sort(Comparator.comparing(record -> record.eventTime().orElse(Instant.EPOCH)));
     String hash = HexFormat.of().formatHex(digest.digest());
-    EventIdentity identity = new EventIdentity(batch.org(), batch.source(), "batch:" + hash);
+    // No source is called "batch", so no event's id can give it the claim of a batch.
+    EventIdentity identity = new EventIdentity(batch.org(), "batch", batch.source() + ":" + hash);
     return submit(
         batch, new Submission(identity, hash, OptionalInt.of(slices.size()), records), deadline);
   }
@@ -302,7 +303,11 @@ final class WebhookHandler {
     CompletableFuture<PublishOutcome> published =
         submission.records().size() == 1
             ? publish(submission.records().get(0), deadline)
-            : batches.publish(submission.records(), record -> publish(record, deadline), deadline);
+            : batches.publish(
+                submission.identity().org(),
+                submission.records(),
+                record -> publish(record, deadline),
+                deadline);
     CompletableFuture<WebhookResponse> response =
         deadline
             .limit(published, TIMED_OUT)

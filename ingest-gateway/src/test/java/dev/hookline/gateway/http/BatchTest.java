@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.idempotency.ClaimService;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows batches from their bodies to the publisher. */
 class BatchTest implements EventPublisher {
@@ -44,7 +46,7 @@ class BatchTest implements EventPublisher {
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
   private final DeliveryValidator validator = new DeliveryValidator(organisations);
-  private final InFlightLimiter requests = new InFlightLimiter(10, 100_000_000);
+  private final InFlightLimiter requests = new InFlightLimiter(100, 100_000_000);
   private final ClaimService claims =
       new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
@@ -167,7 +169,7 @@ class BatchTest implements EventPublisher {
         .hasToString("{\"outcome\":\"duplicate\",\"accepted\":0,\"duplicates\":3}");
     assertThat(published).hasSize(3);
 
-    describe(".", List.of("id", "other"), 10);
+    describe(".", List.of("id", "other"), 10, false);
     assertThat(send(lines(0, 3)).label()).isEqualTo("accepted");
     assertThat(published).hasSize(6);
   }
@@ -187,6 +189,34 @@ class BatchTest implements EventPublisher {
     kafka.complete(CONFIRMED);
     assertThat(first.response().join().status()).isEqualTo(200);
     assertThat(second.bodyReleased()).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
+  void aBatchDoesNotWaitForEachBatchOfAnotherOrganisation() {
+    CompletableFuture<PublishOutcome> kafka = new CompletableFuture<>();
+    outcomeOfId = id -> kafka;
+    for (int i = 0; i < 50; i++) {
+      var unused = start(lines(200 * i, 200 * (i + 1)), TIMEOUT);
+    }
+    await().atMost(TIMEOUT).until(() -> published.size() >= BatchWindow.SIZE);
+    PendingResponse small = start("other", "{\"id\":1}{\"id\":2}".getBytes(UTF_8), TIMEOUT);
+
+    kafka.complete(CONFIRMED);
+
+    assertThat(small.response().join().status()).isEqualTo(200);
+    assertThat(List.copyOf(published).indexOf("{\"id\":2}")).isBetween(0, BatchWindow.SIZE + 500);
+  }
+
+  /** The id ends with the hash of an empty batch. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "batch:", "custom-a:"})
+  void noEventSharesTheClaimOfABatch(String prefix) {
+    describe(".", List.of("id"), 10, /* retriesDiffer= */ true);
+    String event = "{\"id\":\"" + prefix + ContentHash.of(new byte[0]) + "\"}";
+    assertThat(send("[]").status()).isEqualTo(200);
+
+    assertThat(send(event).label()).isEqualTo("accepted");
+    assertThat(published).containsExactly(event);
   }
 
   @Test
@@ -211,16 +241,28 @@ class BatchTest implements EventPublisher {
   }
 
   private void describe(String each, int burst) {
-    describe(each, List.of("id"), burst);
+    describe(each, List.of("id"), burst, false);
   }
 
-  private void describe(String each, List<String> id, int burst) {
+  private void describe(String each, List<String> id, int burst, boolean retriesDiffer) {
     Map<String, ?> organisation =
         Map.of(
             "secrets", Map.of("custom-a", List.of("secret")),
-            "sources", Map.of("custom-a", Map.of("signature", "token", "each", each, "id", id)),
+            "sources",
+                Map.of(
+                    "custom-a",
+                    Map.of(
+                        "signature",
+                        "token",
+                        "each",
+                        each,
+                        "id",
+                        id,
+                        "retriesDiffer",
+                        Boolean.toString(retriesDiffer))),
             "rateLimit", Map.of("perSecond", "0.001", "burst", Integer.toString(burst)));
-    organisations.replace(Map.of("acme", Settings.of(OrganisationConfig.class, organisation)));
+    OrganisationConfig config = Settings.of(OrganisationConfig.class, organisation);
+    organisations.replace(Map.of("acme", config, "other", config));
   }
 
   private void assertRefused(String body, int status, String detail) {
@@ -238,7 +280,11 @@ class BatchTest implements EventPublisher {
   }
 
   private PendingResponse start(byte[] body, Duration timeout) {
-    Delivery delivery = new Delivery("acme", "custom-a", token("secret"), body, Instant.EPOCH);
+    return start("acme", body, timeout);
+  }
+
+  private PendingResponse start(String org, byte[] body, Duration timeout) {
+    Delivery delivery = new Delivery(org, "custom-a", token("secret"), body, Instant.EPOCH);
     return handler.handle(delivery, requests.tryEnter().orElseThrow(), Deadline.in(timeout));
   }
 
