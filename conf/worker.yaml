@@ -1,4 +1,4 @@
-# The worker's settings (docs/operate/operations.md#the-worker).
+# The worker's settings (docs/operate/monitoring.md#the-worker).
 # It audits new events and fills the typed tables, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
 # It reconciles the connections. An application adds further tasks.

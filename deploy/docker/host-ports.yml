@@ -1,4 +1,4 @@
-# Publishes Flink and Kafka for commands on the host. Neither has authentication: docs/install/ports.md.
+# Publishes Flink and Kafka for commands on the host. Neither has authentication: docs/install/local.md#ports.
 services:
   jobmanager:
     ports:

@@ -165,7 +165,7 @@ SETTINGS non_replicated_deduplication_window = 10000, min_free_disk_bytes_to_per
 --
 -- A materialized view sees the rows of one insert, not the table. To count a repeated insert only once, each
 -- insert block has a row of its own: the same block writes the same row again, and FINAL keeps one.
--- docs/read/materialized-views.md explains this form, and how to fill the table again.
+-- sink-clickhouse/docs/materialized-views.md explains this form, and how to fill the table again.
 --
 -- The table is not partitioned. The deduplication window counts blocks of all partitions of a table, so a
 -- table with more partitions than normalized_events would forget blocks earlier.

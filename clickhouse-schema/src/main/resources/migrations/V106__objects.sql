@@ -1,5 +1,5 @@
 -- hookline: skip after V043
--- The objects that events are about. Each table stores one record of common/model; docs/reference/objects.md explains them.
+-- The objects that events are about. Each table stores one record of common/model; docs/read/views.md#objects explains them.
 --
 -- The row with the highest version wins, and versions come from the data. So duplicates and the order of events do not
 -- matter, and these tables need no deduplication window. V104__events.sql explains the other settings.

@@ -1,6 +1,6 @@
 -- What each event adds to which person's hour, read from its payload: one row per event and metric.
 --
--- These are the rules of docs/reference/hourly-metrics.md in SQL, and no code is shared with the job. If a rule is wrong on one side, the
+-- These are the rules of docs/reference/events.md#hourly-activity-per-person in SQL, and no code is shared with the job. If a rule is wrong on one side, the
 -- two numbers differ.
 WITH
     -- A time in milliseconds since 1970: ISO 8601 with an offset, or an integer of units with so many milliseconds each.

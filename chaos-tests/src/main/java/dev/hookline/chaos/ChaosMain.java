@@ -29,7 +29,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code hookline chaos} command; see docs/internals/chaos.md. */
+/** The {@code hookline chaos} command; see chaos-tests/README.md. */
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,

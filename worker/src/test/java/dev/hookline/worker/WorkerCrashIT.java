@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The crash table of docs/operate/operations.md#the-outbox. One worker has a rule and a destination
+ * The crash table of docs/operate/monitoring.md#the-outbox. One worker has a rule and a destination
  * for each row, and each is stopped at its point. Then the worker, PostgreSQL and Kafka get
  * SIGKILL. The next worker has another locale and time zone.
  */

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The kinds of fault that need several hosts. docs/reference/chaos-reference.md describes each one
+ * The kinds of fault that need several hosts. chaos-tests/README.md#faults-and-report-of-the-chaos-suite describes each one
  * and the proof of its effect.
  */
 public enum HostFault implements FaultKind {

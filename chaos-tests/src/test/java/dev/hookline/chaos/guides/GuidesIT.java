@@ -32,7 +32,7 @@ class GuidesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "docs/read/materialized-views.md",
+        "sink-clickhouse/docs/materialized-views.md",
         "docs/connect/own-webhooks.md",
         "docs/connect/custom-sources.md"
       })

@@ -46,7 +46,7 @@ class MutantsTest {
   @Test
   void theDocsListExactlyTheseMutants() throws IOException {
     String document =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/internals/chaos.md"));
+        Files.readString(Path.of(System.getProperty("hookline.root"), "chaos-tests/README.md"));
     List<String> listed =
         Pattern.compile(
                 "^\\| `([a-z0-9-]+)` \\|.*\\| ([A-Za-z]+(?:, [A-Za-z]+)*) \\|$", Pattern.MULTILINE)

@@ -125,7 +125,7 @@ class ChaosWorkloadTest {
   }
 
   private static Set<String> documentedMetrics() throws IOException {
-    String page = Files.readString(root().resolve("docs/reference/hourly-metrics.md"));
+    String page = Files.readString(root().resolve("docs/reference/events.md"));
     Matcher line =
         Pattern.compile("(?m)^\\| `([a-z_]+)` \\| .* \\| .* \\| .* \\|$")
             .matcher(

@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The workload and the job implement docs/reference/hourly-metrics.md independently, and must
+ * The workload and the job implement docs/reference/events.md independently, and must
  * agree.
  */
 class ExpectedEventTest {

@@ -9,7 +9,7 @@ final class ConnectFluxCommand extends ConnectSecretCommand {
     super(
         "flux",
         """
-        Set env and eventSources, and apply this in each cluster (docs/connect/flux.md).
+        Set env and eventSources, and apply this in each cluster (docs/connect/providers.md#flux).
         ---
         apiVersion: v1
         kind: Secret

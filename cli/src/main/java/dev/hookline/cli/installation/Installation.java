@@ -241,7 +241,7 @@ public record Installation(
     return value.orElseThrow(
         () ->
             HooklineException.error(
-                "the installation file has no %s, which this command needs; add it (docs/reference/command-settings.md)"
+                "the installation file has no %s, which this command needs; add it (docs/reference/configuration.md#settings-of-the-commands)"
                     .formatted(setting)));
   }
 

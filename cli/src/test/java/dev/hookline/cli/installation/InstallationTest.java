@@ -98,6 +98,6 @@ class InstallationTest {
   @Test
   void theReferenceListsEverySetting() throws IOException {
     ConfigurationPage.assertDocuments(
-        "docs/reference/command-settings.md", "Commands", Installation.class);
+        "docs/reference/configuration.md", "Commands", Installation.class);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The objects that events are about: one record for each table. docs/reference/objects.md describes
+ * The objects that events are about: one record for each table. docs/read/views.md#objects describes
  * them.
  */
 @NullMarked

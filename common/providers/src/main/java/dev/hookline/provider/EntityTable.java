@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds the entity that an event concerns. docs/reference/event-fields.md lists the same rules. */
+/** Finds the entity that an event concerns. docs/reference/events.md lists the same rules. */
 public final class EntityTable {
   private final List<EntityRule> rules;
   private final Map<String, EntityRule> byType;

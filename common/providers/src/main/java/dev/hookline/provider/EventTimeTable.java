@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the event time in a payload. docs/reference/event-fields.md lists the same rules. */
+/** Finds the event time in a payload. docs/reference/events.md lists the same rules. */
 public final class EventTimeTable {
   private final List<EventTimeRule> rules;
   private final Map<String, Map<String, List<String>>> byType;

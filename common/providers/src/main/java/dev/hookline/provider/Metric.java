@@ -3,7 +3,7 @@ package dev.hookline.provider;
 /**
  * A value that is counted per person and hour. Each metric is a column of {@code
  * employee_metrics_hourly}, and a key of {@code normalized_events.contributions}.
- * docs/reference/hourly-metrics.md defines them.
+ * docs/reference/events.md#hourly-activity-per-person defines them.
  */
 public enum Metric {
   /** Pull requests opened, credited to the author at {@code created_at}. */

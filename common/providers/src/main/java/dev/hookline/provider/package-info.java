@@ -1,6 +1,6 @@
 /**
  * Verifies, identifies and normalizes the webhooks of each provider. The gateway and the job both
- * use this package. Every result depends only on the request. docs/reference/hourly-metrics.md
+ * use this package. Every result depends only on the request. docs/reference/events.md#hourly-activity-per-person
  * defines the metrics.
  */
 @NullMarked

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the tables of docs/reference/hourly-metrics.md and docs/reference/event-fields.md with
+ * Compares the tables of docs/reference/events.md and docs/reference/events.md with
  * the code.
  */
 class MetricsDocTest {

@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /**
  * Computes the expected value of the column {@code payload}, as defined by
- * docs/reference/hourly-metrics.md and the table's DDL.
+ * docs/reference/events.md#hourly-activity-per-person and the table's DDL.
  */
 final class StoredPayload {
 

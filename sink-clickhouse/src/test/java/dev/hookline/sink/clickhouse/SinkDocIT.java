@@ -179,7 +179,7 @@ class SinkDocIT {
   private static String section(String name) throws IOException {
     String page =
         Files.readString(ROOT.resolve("sink-clickhouse/README.md"))
-            + Files.readString(ROOT.resolve("docs/reference/sink.md"));
+            + Files.readString(ROOT.resolve("sink-clickhouse/docs/reference.md"));
     Matcher section =
         Pattern.compile(
                 "<!-- %1$s: [^>]*-->\n(.*?)<!-- end of %1$s -->".formatted(name), Pattern.DOTALL)

@@ -22,7 +22,7 @@ final class SinkProbe {
   private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
 
   private static final String INEXACT_VIEW =
-      "a materialized view may count rows twice or miss them: %s. See docs/read/materialized-views.md, or replace the view with a derived table (docs/read/derived-tables.md)";
+      "a materialized view may count rows twice or miss them: %s. See sink-clickhouse/docs/materialized-views.md, or replace the view with a derived table (docs/read/typed-tables.md#derived-tables)";
 
   /** A sink that retries holds up checkpoints. A shorter delay is harmless. */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the metric counts of Jira events, as defined in docs/reference/hourly-metrics.md.
+ * Computes the metric counts of Jira events, as defined in docs/reference/events.md#hourly-activity-per-person.
  * Comments are not counted, so it does not matter that Server sends them twice ({@code
  * comment_created} and {@code jira:issue_updated}).
  */

@@ -84,7 +84,7 @@ record SourceGuide(
               "Pull requests, reviews, releases, runs and issues, from now on.",
               "Gitea does not retry. It has no deployments, so releases, tags or runs count only if"
                   + " the catalog names them. A push lists 5 commits, and with an access token the"
-                  + " worker fetches the others (docs/connect/gitea.md).",
+                  + " worker fetches the others (docs/connect/providers.md#gitea-and-forgejo).",
               List.of(
                   checkbox("Push", "push", LEAD_TIME),
                   checkbox("Pull Request", "pull_request", LEAD_TIME, REVIEWS),

@@ -8,6 +8,6 @@ class ApiConfigTest {
   @Test
   void theReferenceListsEverySetting() throws IOException {
     ConfigurationPage.assertDocuments(
-        "docs/reference/command-settings.md", "Providers' APIs", ApiConfig.class);
+        "docs/reference/configuration.md", "Providers' APIs", ApiConfig.class);
   }
 }

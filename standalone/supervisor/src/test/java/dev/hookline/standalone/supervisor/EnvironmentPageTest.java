@@ -28,7 +28,7 @@ class EnvironmentPageTest {
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
     Set<String> documented = new TreeSet<>();
     List<String> lines =
-        new ArrayList<>(Files.readAllLines(ROOT.resolve("docs/reference/environment.md")));
+        new ArrayList<>(Files.readAllLines(ROOT.resolve("docs/reference/configuration.md")));
     Path ofApplication = ROOT.resolve("delivery-metrics/README.md");
     if (Files.exists(ofApplication)) {
       lines.addAll(Files.readAllLines(ofApplication));

@@ -31,7 +31,7 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   @Override
   protected String instructions() {
     return super.instructions()
-        + "Gitea has no deployments. Name releases, tags or a workflow in the catalog (docs/connect/gitea.md).";
+        + "Gitea has no deployments. Name releases, tags or a workflow in the catalog (docs/connect/providers.md#gitea-and-forgejo).";
   }
 
   /**
