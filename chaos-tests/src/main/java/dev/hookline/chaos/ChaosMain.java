@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Exit code: 0 passed, 1 failed, 2 inconclusive.",
-      "A failure keeps logs, thread dumps, history and tables in target/chaos/<seed>."
+      "After a failure, the logs, thread dumps, history and tables are kept in target/chaos/<seed>."
     })
 public final class ChaosMain implements Callable<Integer> {
 
@@ -53,10 +53,12 @@ public final class ChaosMain implements Callable<Integer> {
   @Option(
       names = "--schedules",
       paramLabel = "N",
-      description = "Number of schedules (default: 3; with --minutes as many as fit).")
+      description =
+          "The number of fault schedules to run (default: 3, or with --minutes as many as fit).")
   private Integer schedules;
 
-  @Option(names = "--minutes", paramLabel = "M", description = "Start no schedule after this time.")
+  @Option(names = "--minutes", paramLabel = "M", description =
+      "Do not start another schedule after this many minutes.")
   private Integer minutes;
 
   @Option(
@@ -64,20 +66,24 @@ public final class ChaosMain implements Callable<Integer> {
       paramLabel = "KIND",
       split = ",",
       description =
-          "Only these kinds of fault (default: all that lose no data): ${COMPLETION-CANDIDATES}.",
+          "Inject only these kinds of fault (default: all that do not destroy data):"
+              + " ${COMPLETION-CANDIDATES}.",
       completionCandidates = Labels.class)
   private List<String> faults = List.of();
 
   @Option(
       names = "--hosts",
       description =
-          "Run each process on a network namespace, with partitions and wrong clocks. Needs root and nftables.")
+          "Run each process in its own network namespace, which adds network partitions"
+              + " and clock skew to the faults. Needs root and nftables.")
   private boolean hosts;
 
-  @Option(names = "--mutants", description = "Test the checkers on broken versions of the product.")
+  @Option(names = "--mutants", description =
+      "Test the checkers by running them against deliberately broken versions of Hookline.")
   private boolean mutants;
 
-  @Option(names = "--report", paramLabel = "FILE", description = "Write the report there, as JSON.")
+  @Option(names = "--report", paramLabel = "FILE", description =
+      "Write the report to this file as JSON.")
   private Path reportFile;
 
   @Option(names = "--json", description = "Print the report as JSON.")

@@ -28,7 +28,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The {@code hookline} command: runs a subcommand and maps its result to an exit code. */
 @Command(
     name = "hookline",
-    description = "Webhooks counted exactly once in ClickHouse.",
+    description = "Write webhooks to ClickHouse exactly once.",
     footer = {
       "",
       "'hookline help COMMAND' shows the options of a command.",

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline alerts}. */
 @Command(
     name = "alerts",
-    description = "List the worker's rules, or test one without sending anything.")
+    description = "List the alert rules, or test one without sending anything.")
 public final class AlertsCommand extends InstallationCommand {
 
   /** Prints the state of each rule. It asks the worker, whose variables may differ from ours. */
@@ -63,18 +63,22 @@ public final class AlertsCommand extends InstallationCommand {
   }
 
   @Command(
-      description = "Print the messages that a rule finds in the current data. It needs no outbox.",
+      description =
+          "Print the messages that a rule would create from the current data. Works"
+              + " without the outbox.",
       mixinStandardHelpOptions = true)
   void test(
       @Parameters(
               paramLabel = "RULE",
-              description = "A file, or its name in the rules directory, such as data-incomplete.")
+              description =
+                  "The path of a rule file, or the name of a rule in the rules directory,"
+                      + " such as data-incomplete.")
           String name,
       @Option(
               names = "--since",
               paramLabel = "TIME",
               defaultValue = "7d",
-              description = "An age or a day. Default: 7d.")
+              description = "How far to look back: a duration such as 2d, or a date. Default: 7d.")
           String since,
       @Option(names = "--body", description = "Print the body of each request too.")
           boolean withBody,

@@ -13,13 +13,15 @@ import picocli.CommandLine.Option;
 
 /** The options of the commands that read a provider's API. */
 public final class ApiOptions {
-  @Option(names = "--org", description = "The organisation, as in the address of its webhooks.")
+  @Option(names = "--org", description = "The organisation, as it appears in the webhook URL.")
   private Optional<String> org = Optional.empty();
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "Addresses and tokens. Default: conf/apis.yaml, which reads the environment.")
+      description =
+          "The file with the providers' API URLs and tokens. Default: conf/apis.yaml,"
+              + " which takes them from environment variables.")
   private Optional<Path> file = Optional.empty();
 
   /** Without credentials for the source, those of {@code hookline connect} are used. */

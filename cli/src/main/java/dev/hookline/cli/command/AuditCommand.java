@@ -25,9 +25,10 @@ import picocli.CommandLine.Option;
     description = "Compare Kafka with ClickHouse, and recount the metrics.",
     footer = {
       "",
-      "docs/reference/audit.md defines each field of --json.",
-      "Exit code 0: settled, and nothing is lost, invented, duplicated, changed, expired or"
-          + " miscounted; 1: not settled, or any of these; 2: nothing could be compared."
+      "docs/reference/audit.md explains each count, and the fields of --json.",
+      "Exit code 0: the audit passed; 1: events are lost, invented, duplicated, changed or"
+          + " miscounted, or the job or the worker did not catch up in time; 2: nothing could be"
+          + " compared."
     })
 public final class AuditCommand extends JsonCommand {
 
@@ -35,14 +36,16 @@ public final class AuditCommand extends JsonCommand {
       names = "--wait",
       paramLabel = "SECONDS",
       description =
-          "How long all waits for the job and the worker may take together. Default: ${DEFAULT-VALUE}.")
+          "How long to wait in total for the job and the worker to catch up. Default:"
+              + " ${DEFAULT-VALUE}.")
   private long wait = 120;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Only the records of the last 90min, 6h or 2d, or since 2026-03-02 (UTC) or 2026-03-02T14:00:00Z.")
+          "Audit only the records since this time: a duration (90min, 6h, 2d), a date in"
+              + " UTC (2026-03-02) or a timestamp (2026-03-02T14:00:00Z).")
   private @Nullable String since;
 
   @Override

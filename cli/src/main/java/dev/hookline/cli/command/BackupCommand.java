@@ -21,12 +21,14 @@ import picocli.CommandLine.Parameters;
     description = "Back up ClickHouse to a folder or to S3, or list the backups.",
     footer = {
       "",
-      "Events may arrive meanwhile. The setting backup.to (HOOKLINE_BACKUP_TO) names the place.",
+      "Hookline can keep receiving events during a backup. The backup.to setting"
+          + " (HOOKLINE_BACKUP_TO) says where backups are stored.",
       "'hookline recover --backup latest' restores the newest backup."
     })
 public final class BackupCommand extends JsonCommand {
 
-  @Parameters(arity = "0..1", paramLabel = "list", description = "Only list the complete backups.")
+  @Parameters(arity = "0..1", paramLabel = "list", description =
+      "List the completed backups instead of making one.")
   private @Nullable String action;
 
   @Option(names = "--full", description = "Make a full backup, even if a recent one exists.")

@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 /** {@code hookline completion}. */
 @Command(
     name = "completion",
-    description = "Print the script that completes commands in bash and zsh.",
+    description = "Print the tab completion script for bash and zsh.",
     footer = {"", "Use it with: source <(hookline completion)"},
     mixinStandardHelpOptions = true)
 public final class CompletionCommand implements Runnable {

@@ -29,39 +29,45 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline erase}. */
 @Command(
     name = "erase",
-    description = "Replace a person's logins, names and addresses by placeholders.",
+    description = "Replace a person's logins, names and addresses with placeholders.",
     footer = {
       "",
-      "It first shows what it would replace, and what would remain. The person's work stays in the teams' numbers."
-          + " An erasure cannot be undone. See docs/operate/personal-data.md.",
+      "The command first shows what it would replace and what would remain, because an"
+          + " erasure cannot be undone. The person's work still counts in the teams' metrics. See"
+          + " docs/operate/personal-data.md.",
       "The fields of --json: strings, accounts, remainders, remainders_truncated, rows{}, erased.",
-      "Exit code 0: erased; 1: not confirmed, nothing has changed; 2: incomplete, run it again."
+      "Exit code 0: erased; 1: you did not confirm, so nothing was changed; 2: the erasure"
+          + " is incomplete, so run the command again."
     })
 public final class EraseCommand extends JsonCommand {
 
   @Parameters(
       paramLabel = "STRING",
       arity = "1..*",
-      description = "A login, name or e-mail address. All must belong to one person.")
+      description = "The logins, names or e-mail addresses of one person.")
   private List<String> given = new ArrayList<>();
 
-  @Option(names = "--only", description = "Do not search for the person's other strings.")
+  @Option(names = "--only", description =
+      "Erase only the given strings, without searching for the person's other logins,"
+          + " names and addresses.")
   private boolean only;
 
   @Option(
       names = "--word",
       paramLabel = "LOGIN",
-      description = "This login is also an ordinary word: replace it only where it names a person.")
+      description =
+          "Treat this login as an ordinary word, which is replaced only where it refers to"
+              + " a person.")
   private List<String> words = new ArrayList<>();
 
   @Option(
       names = "--everywhere",
       paramLabel = "LOGIN",
       description =
-          "Replace this login wherever it stands, even if it looks like an ordinary word.")
+          "Replace this login wherever it occurs, even if it looks like an ordinary word.")
   private List<String> everywhere = new ArrayList<>();
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Override

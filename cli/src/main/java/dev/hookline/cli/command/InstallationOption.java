@@ -18,8 +18,9 @@ public final class InstallationOption {
       names = "--installation",
       paramLabel = "FILE",
       description =
-          "The installation file, such as conf/compose.yaml. Default: $HOOKLINE_INSTALLATION, else the stack"
-              + " that 'up' started.")
+          "The file that describes the installation to connect to, such as"
+              + " conf/compose.yaml. Default: $HOOKLINE_INSTALLATION if set, otherwise the local"
+              + " stack that 'up' started.")
   private @Nullable Path file;
 
   /** Returns the file from the option or the environment variable. */

@@ -36,18 +36,19 @@ public final class OutboxCommand {
   static final class Options {
     @Mixin private InstallationOption installationOption;
 
-    @Parameters(arity = "0..1", paramLabel = "ID", description = "One message.")
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of a single message.")
     private @Nullable String id;
 
-    @Option(names = "--to", paramLabel = "NAME", description = "The messages of this destination.")
+    @Option(names = "--to", paramLabel = "NAME", description =
+        "Only messages for this destination.")
     private @Nullable String to;
 
     @Option(
         names = "--state",
-        description = "The messages in this state: ${COMPLETION-CANDIDATES}.")
+        description = "Only messages in this state: ${COMPLETION-CANDIDATES}.")
     private @Nullable MessageState state;
 
-    @Option(names = "--org", description = "The messages of this organisation.")
+    @Option(names = "--org", description = "Only messages of this organisation.")
     private @Nullable String org;
 
     @Option(names = "--json", description = "Print one JSON object.")
@@ -90,7 +91,8 @@ public final class OutboxCommand {
   }
 
   @Command(
-      description = "Show a message with its body and attempts; without an ID the newest.",
+      description =
+          "Show a message with its body and its attempts. Without an ID, show the newest message.",
       mixinStandardHelpOptions = true)
   void show(@Mixin Options options) {
     Terminal terminal = context.terminal(options.json);
@@ -126,14 +128,15 @@ public final class OutboxCommand {
 
   @Command(
       description =
-          "Give failed, held or pending messages new attempts, and enable their destination.",
+          "Retry failed, held or pending messages, and enable their destination again.",
       mixinStandardHelpOptions = true)
   void retry(@Mixin Options options) {
     change(options, "retried", "", outbox -> outbox.retry(options.selection()));
   }
 
   @Command(
-      description = "Drop failed, held or pending messages. Their rule does not create them again.",
+      description =
+          "Drop failed, held or pending messages. The alert rule will not create them again.",
       mixinStandardHelpOptions = true)
   void drop(@Mixin Options options) {
     change(

@@ -21,8 +21,10 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline query}. */
 @Command(
     name = "query",
-    description = "Run one SQL statement as the analyst, who can only read.",
-    footer = {"", "Read the views, whose names begin with v_: hookline query 'SHOW TABLES'."})
+    description = "Run one SQL statement as the read-only analyst user.",
+    footer = {"",
+        "Query the views, whose names begin with v_. To list them, run: hookline query"
+            + " 'SHOW TABLES'"})
 public final class QueryCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "SQL", description = "The statement.")
@@ -36,12 +38,15 @@ public final class QueryCommand extends InstallationCommand {
 
   @Option(
       names = "--raw",
-      description = "Do not escape control characters. For files, and formats such as Parquet.")
+      description =
+          "Do not escape control characters. Use this when you write to a file, or with a"
+              + " binary format such as Parquet.")
   private boolean raw;
 
   @Option(
       names = "--payloads",
-      description = "Run it as the auditor, who also reads v_events_with_payloads.")
+      description =
+          "Run the statement as the auditor user, which can also read v_events_with_payloads.")
   private boolean withPayloads;
 
   @Override

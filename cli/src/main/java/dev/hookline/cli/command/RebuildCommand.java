@@ -20,11 +20,12 @@ import picocli.CommandLine.Option;
 /** {@code hookline rebuild}. */
 @Command(
     name = "rebuild",
-    description = "Make objects, such as pull requests, again from the payloads.",
+    description = "Rebuild objects, such as pull requests, from the stored payloads.",
     footer = {
       "",
-      "Use it after an upgrade that changes a provider, or if the audit reports object_difference."
-          + " The job must be running, in the same version. If the command is interrupted, run it again.",
+      "Run this after an upgrade that changes how a provider's payloads are read, or if"
+          + " the audit reports object_difference. The job must be running, and must have the"
+          + " same version as this command. If the command is interrupted, run it again.",
       "The fields of --json: events, without_payload, unreadable, corrected, events_per_second.",
       "Exit code 0: done; 1: done, but some payloads are unreadable; 2: incomplete."
     })

@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
     description = "Find the deliveries that never arrived, and have them sent again.",
     footer = {
       "",
-      "The worker does this every 10 minutes. Exit code 1 if a hook has a problem that a redelivery cannot fix."
+      "The worker also does this every 10 minutes. The exit code is 1 if a webhook has a"
+          + " problem that a redelivery cannot fix."
     })
 public final class ReconcileCommand extends InstallationCommand {
 
@@ -43,7 +44,8 @@ public final class ReconcileCommand extends InstallationCommand {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Repositories with hooks of their own. Default: all, if there is no other hook.")
+          "Check the webhooks of these repositories. By default, all repositories are"
+              + " checked if there is no webhook at a higher level, such as the organisation's.")
   private List<String> repositories = new ArrayList<>();
 
   @Override

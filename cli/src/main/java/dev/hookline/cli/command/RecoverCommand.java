@@ -36,9 +36,11 @@ import picocli.CommandLine.Option;
     description = "Make all views correct again after data or state was lost.",
     footer = {
       "",
-      "It removes no event, and deliveries may continue. If it is interrupted, run it again.",
+      "A recovery does not delete events, and the gateway can keep accepting deliveries"
+          + " while it runs. If it is interrupted, run it again.",
       "The fields of --json: backup, removed_duplicates, missing_from, missing_until, audit{}.",
-      "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete, also if a typed table lacks rows."
+      "Exit code 0: recovered; 1: the final audit failed; 2: the recovery is incomplete,"
+          + " for example because a typed table is missing rows."
     })
 public final class RecoverCommand extends JsonCommand {
 
@@ -49,7 +51,7 @@ public final class RecoverCommand extends JsonCommand {
   @Option(
       names = "--backup",
       paramLabel = "NAME",
-      description = "First restore this backup, or 'latest'. See 'hookline backup list'.")
+      description = "Restore this backup first: a name from 'hookline backup list', or 'latest'.")
   private @Nullable String backupName;
 
   @Option(
@@ -60,14 +62,16 @@ public final class RecoverCommand extends JsonCommand {
   @Option(
       names = "--flink-is-down",
       description =
-          "Confirm that the JobManager is stopped or cannot start. The local stack does not need this.")
+          "Confirm that the JobManager is stopped or cannot start. Not needed for the local stack.")
   private boolean flinkIsDown;
 
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
       description =
-          "How long the job may take to stop, to start, and to read Kafka. The audit waits as long, but at most 10 minutes. Default: ${DEFAULT-VALUE}.")
+          "The timeout for the job to stop, to start, and to catch up with Kafka. The"
+              + " final audit uses the same timeout, capped at 10 minutes. Default:"
+              + " ${DEFAULT-VALUE}.")
   private long wait = 3600;
 
   @Override

@@ -12,10 +12,11 @@ import picocli.CommandLine.Parameters;
 /** The options that select rejects. */
 final class RejectOptions {
 
-  @Parameters(paramLabel = "ID", arity = "0..*", description = "Such as 3/17, from 'rejects list'.")
+  @Parameters(paramLabel = "ID", arity = "0..*", description =
+      "The id of a reject as 'rejects list' prints it, such as 3/17.")
   private List<String> ids = new ArrayList<>();
 
-  @Option(names = "--all", description = "All open rejects.")
+  @Option(names = "--all", description = "Select all open rejects.")
   private boolean all;
 
   @Option(

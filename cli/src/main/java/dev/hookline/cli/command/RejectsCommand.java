@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
     description = "List, show, replay or drop rejected events and conflicts.",
     footer = {
       "",
-      "docs/operate/troubleshooting.md#rejected-events lists the action for each reason."
+      "docs/operate/troubleshooting.md#rejected-events says what to do about each reason."
     },
     mixinStandardHelpOptions = true)
 public final class RejectsCommand {
@@ -74,7 +74,8 @@ public final class RejectsCommand {
   @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)
   void show(
       @Mixin Options options,
-      @Parameters(paramLabel = "ID", description = "Such as 3/17, from 'rejects list'.")
+      @Parameters(paramLabel = "ID", description =
+          "The id of a reject as 'rejects list' prints it, such as 3/17.")
           String id) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = RejectFilter.of(id);
@@ -107,7 +108,9 @@ public final class RejectsCommand {
 
   @Command(
       description =
-          "Send rejects to the job again. A custom source's conflict gets the id of the corrected description. Exits with 1 if one is not replayed.",
+          "Send rejects to the job again. For a conflict of a custom source, the event id"
+              + " is read again using the source's corrected description. Exits with 1 if any"
+              + " reject is not replayed.",
       mixinStandardHelpOptions = true)
   int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
     Terminal terminal = context.terminal(options.json);
@@ -140,7 +143,7 @@ public final class RejectsCommand {
 
   @Command(
       description =
-          "Remove rejects from the list and the web page. Their rows stay, for the audit.",
+          "Remove rejects from the list and the web page. Their rows are kept for the audit.",
       mixinStandardHelpOptions = true)
   void drop(@Mixin Options options, @Mixin RejectOptions selection) {
     Terminal terminal = context.terminal(options.json);

@@ -24,14 +24,15 @@ import picocli.CommandLine.Option;
 /** {@code hookline status}. */
 @Command(
     name = "status",
-    description = "Show what runs, and whether the data is complete.",
+    description = "Show what is running, and whether the data is complete.",
     footer = {
       "",
-      "Exit code 1 if the job or a component other than Redis is not up, or if data is missing or wrong. Otherwise 0."
+      "The exit code is 1 if the job or any component except Redis is not up, or if data"
+          + " is missing or wrong. Otherwise it is 0."
     })
 public final class StatusCommand extends JsonCommand {
 
-  @Option(names = "--all", description = "List every organisation, hook and secret.")
+  @Option(names = "--all", description = "List every organisation, webhook and secret.")
   private boolean all;
 
   @Override

@@ -17,17 +17,20 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline table}. */
 @Command(
     name = "table",
-    description = "Draft the file of a typed table.",
+    description = "Draft the YAML definition of a typed table.",
     subcommands = TableCommand.Draft.class,
     mixinStandardHelpOptions = true)
 public final class TableCommand {
 
   @Command(
       name = "draft",
-      description = "Print a typed table's file, from the latest 1,000 payloads.",
-      footer = {"", "Save it as NAME.yaml, and run 'migrate': docs/read/typed-tables.md."})
+      description = "Print a table definition inferred from the latest 1,000 payloads.",
+      footer = {"",
+          "Save the output as conf/tables/NAME.yaml, and run 'hookline migrate' to create"
+              + " the table. See docs/read/typed-tables.md."})
   static final class Draft extends InstallationCommand {
-    @Parameters(paramLabel = "SOURCE", description = "Such as stripe, custom-billing or github.")
+    @Parameters(paramLabel = "SOURCE", description =
+        "The source, such as stripe, custom-billing or github.")
     private String source;
 
     @Option(

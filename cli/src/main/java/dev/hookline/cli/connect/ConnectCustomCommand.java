@@ -18,13 +18,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code hookline connect custom}. It stores the description in the connection's file. */
-@Command(name = "custom", description = "Store the events of a sender that a YAML file describes.")
+@Command(name = "custom", description = "Connect a sender that you describe in a YAML file.")
 final class ConnectCustomCommand extends ConnectSenderCommand {
 
   @Parameters(
       index = "1",
       paramLabel = "FILE",
-      description = "The description. billing.yaml is the source custom-billing.")
+      description =
+          "The YAML file that describes the sender. The source is named after the file, so"
+              + " billing.yaml becomes custom-billing.")
   private Path file;
 
   ConnectCustomCommand() {

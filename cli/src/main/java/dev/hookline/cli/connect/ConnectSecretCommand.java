@@ -36,7 +36,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   @Option(
       names = "--url",
       converter = PublicUrl.class,
-      description = "The gateway's public address. Default: the one that was given before.")
+      description = "The gateway's public address. Default: the address given in an earlier run.")
   private Optional<String> url = Optional.empty();
 
   /** The instructions have the placeholders {url}, {source}, {org} and {secret}. */
@@ -124,7 +124,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   @Command(
       name = "gitlab",
       description = "Generate the token of a GitLab webhook.",
-      footer = "%nWith HOOKLINE_GITLAB_TOKEN, the worker also recovers missed deliveries.")
+      footer = "%nIf HOOKLINE_GITLAB_TOKEN is set, the worker also recovers missed deliveries.")
   public static class GitLab extends ConnectSecretCommand {
     protected GitLab() {
       super(

@@ -48,7 +48,9 @@ class ConnectSenderCommand extends ConnectSecretCommand {
       names = "--secret",
       interactive = true,
       prompt = "The sender's secret: ",
-      description = "Read a secret of the sender from the terminal or from stdin, and add it.")
+      description =
+          "Read a secret that the sender issued from the terminal or from stdin, and add"
+              + " it to the stored secrets.")
   private String secret = "";
 
   ConnectSenderCommand(String source, String instructions) {
@@ -71,7 +73,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
       CommandLine line = new CommandLine(command);
       line.getCommandSpec()
           .usageMessage()
-          .description("Store its events for SQL, as the source " + source + ".");
+          .description("Store this sender's events as the source " + source + ".");
       connect.addSubcommand(name, line);
       names.add(name);
     }
@@ -79,8 +81,9 @@ class ConnectSenderCommand extends ConnectSecretCommand {
         .getCommandSpec()
         .usageMessage()
         .footer(
-            "%nSenders whose events are stored for SQL, without metrics:",
-            String.join(", ", names), "%nEach can be run again. See docs/connect/providers.md.");
+            "%nThese senders' events can be queried in SQL, but do not feed the metrics:",
+            String.join(", ", names),
+                "%nIt is safe to run 'connect' again. See docs/connect/providers.md.");
   }
 
   /** Returns whether a run without {@code --secret} generates the first secret. */

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
     mixinStandardHelpOptions = true,
     showDefaultValues = true,
-    footer = "%nExit code: 0 if all goals are met, 1 if one is missed, 2 without a measurement.")
+    footer = "%nExit code 0: all goals are met; 1: a goal is missed; 2: nothing was measured.")
 public abstract class Benchmark implements Callable<Integer> {
 
   /** The checkout. */

@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
 /** Measures the whole stack from HTTP to a visible row. The CPU of the senders does not count. */
 @Command(
     name = "end-to-end",
-    description = "Post single events and batches to a whole stack, as fast as their rows appear.")
+    description =
+        "Measure the throughput from HTTP to ClickHouse, for single events and for batches.")
 public final class EndToEndBench extends Benchmark {
 
   private static final String TOKEN = UUID.randomUUID().toString();

@@ -44,7 +44,7 @@ public final class FreshnessBench extends Benchmark {
 
   @Option(
       names = "--typed",
-      description = "Compare the row in a typed table with that in v_events.")
+      description = "Compare when a row appears in a typed table and in v_events.")
   private boolean typed;
 
   @Option(names = "--events", paramLabel = "N", description = "Events to send, one every 0.7 s.")

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     description = "Define deployments, incidents, services, people and teams.",
     footer = {
       "",
-      "conf/catalog.yaml is an example, delivery-metrics/docs/catalog.md describes it."
+      "See conf/catalog.yaml for an example, and delivery-metrics/docs/catalog.md for the format."
     },
     mixinStandardHelpOptions = true)
 public final class CatalogCommand {
@@ -51,10 +51,11 @@ public final class CatalogCommand {
   }
 
   @Command(
-      description = "Print what a catalog changes, and apply it.",
+      description = "Apply a catalog, and print what it changes.",
       mixinStandardHelpOptions = true)
   void apply(
-      @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file,
+      @Parameters(paramLabel = "FILE", description =
+          "The catalog file, such as conf/catalog.yaml.") Path file,
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
       @Mixin InstallationOption installationOption) {
     Terminal terminal = context.terminal(false);
@@ -116,13 +117,16 @@ public final class CatalogCommand {
       description = "Validate a catalog's keys and values. Needs no installation.",
       mixinStandardHelpOptions = true)
   void check(
-      @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file) {
+      @Parameters(paramLabel = "FILE", description =
+          "The catalog file, such as conf/catalog.yaml.") Path file) {
     CatalogDocument.load(file);
     context.terminal(false).print(file + " is valid");
   }
 
   @Command(
-      description = "Print what your words are taken to mean, and which events are missing.",
+      description =
+          "Show how Hookline interprets your environments, workflows and issue types, and"
+              + " which events are missing.",
       mixinStandardHelpOptions = true)
   void suggest(
       @Option(
@@ -136,7 +140,8 @@ public final class CatalogCommand {
               paramLabel = "DATE",
               defaultValue = "",
               description =
-                  "First day, such as 2026-03-02, or how long ago, such as 365d. Default: 90d.")
+                  "The start of the range: a date such as 2026-03-02, or a duration before"
+                      + " now such as 365d. Default: 90d.")
           String from,
       @Mixin InstallationOption installationOption) {
     Installation installation = installationOption.load(context);

@@ -12,13 +12,17 @@ public final class CloneOptions {
   @Option(
       names = "--branch",
       paramLabel = "NAME",
-      description = "The clone's default branch. Default: the remote's, else main or master.")
+      description =
+          "The clone's default branch. Default: the remote's default branch, otherwise"
+              + " main or master.")
   private String branch = "";
 
   @Option(
       names = "--url",
       paramLabel = "URL",
-      description = "The URL that identifies the clone's repository. Default: that of origin.")
+      description =
+          "The URL that identifies the clone's repository. Default: the URL of the"
+              + " 'origin' remote.")
   private String url = "";
 
   /** Opens a clone for the caller to close, and prints the warnings about it. */

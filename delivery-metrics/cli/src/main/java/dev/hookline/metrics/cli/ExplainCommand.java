@@ -26,26 +26,28 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline explain}. */
 @Command(
     name = "explain",
-    description = "List what a metric counts, what it does not, and why.",
-    footer = {"", "Without a name it lists the metrics."})
+    description = "List what a metric includes and excludes, and why.",
+    footer = {"", "Without METRIC, the command lists the available metrics."})
 public final class ExplainCommand extends JsonCommand {
 
   @Mixin private FilterOptions filter;
 
-  @Parameters(paramLabel = "METRIC", arity = "0..1", description = "Such as lead-time.")
+  @Parameters(paramLabel = "METRIC", arity = "0..1", description = "The metric, such as lead-time.")
   private @Nullable String metric;
 
   @Option(
       names = "--limit",
       defaultValue = "20",
       description =
-          "The maximum number of counted and of excluded objects to list. Default: ${DEFAULT-VALUE}.")
+          "List at most this many included objects, and as many excluded ones. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int limit;
 
   @Option(
       names = "--series",
       defaultValue = "",
-      description = "One column of the panel, such as merged for pull-requests.")
+      description =
+          "Explain only this series of the panel, such as 'merged' in the pull-requests panel.")
   private String series;
 
   @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 final class FilterOptions {
 
   static final String PERIOD_HELP =
-      "day, week, month, quarter or year. Default: by the length of the range.";
+      "Group by day, week, month, quarter or year. The default depends on the length of the range.";
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")
   private String org = "";
@@ -30,19 +30,24 @@ final class FilterOptions {
 
   @Option(
       names = "--service",
-      description = "A service of the catalog or the API, or else a repository's name.")
+      description =
+          "A service that is named in the catalog or through the API, or the name of a"
+              + " repository.")
   private String service = "";
 
   @Option(
       names = "--from",
       paramLabel = "DATE",
-      description = "First day, such as 2026-03-02, or how long ago, such as 7d. Default: 90d.")
+      description =
+          "The start of the range: a date such as 2026-03-02, or a duration before now"
+              + " such as 7d. Default: 90d.")
   private String from = "";
 
   @Option(
       names = "--to",
       paramLabel = "DATE",
-      description = "The day after the last one, or how long ago. Default: now.")
+      description =
+          "The end of the range (exclusive): a date, or a duration before now. Default: now.")
   private String to = "";
 
   @Option(

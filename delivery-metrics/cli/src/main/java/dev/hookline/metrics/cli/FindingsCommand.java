@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline findings}. */
 @Command(
     name = "findings",
-    description = "Say what changed and since when: shifts, stalls and flaky jobs.",
+    description = "Show what changed and since when: shifts, stalls and flaky jobs.",
     footer = {
       "",
       "delivery-metrics/docs/findings.md describes the method, and how often it is wrong."
@@ -37,7 +37,8 @@ public final class FindingsCommand extends JsonCommand {
   @Option(names = "--team", description = "Only the findings of this team and its services.")
   private String team = "";
 
-  @Option(names = "--refresh", description = "Compute them now. The worker does so once an hour.")
+  @Option(names = "--refresh", description =
+      "Compute the findings now, instead of waiting for the worker's hourly run.")
   private boolean refresh;
 
   @Override

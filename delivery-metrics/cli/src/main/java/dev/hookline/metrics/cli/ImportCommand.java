@@ -41,10 +41,11 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline import}. */
 @Command(
     name = "import",
-    description = "Read history from GitHub, GitLab, Jira or a clone.",
+    description = "Import history from GitHub, GitLab, Jira or a git clone.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See delivery-metrics/docs/import.md.",
+      "It is safe to interrupt an import and run it again, because nothing is counted"
+          + " twice. See delivery-metrics/docs/import.md.",
       "Exit code 1 if a step or an object was skipped."
     },
     subcommands = ImportGitCommand.class)
@@ -70,7 +71,9 @@ public final class ImportCommand extends JsonCommand {
 
   @Option(
       names = "--jobs",
-      description = "Also read the jobs of all workflow runs. At GitHub, each run costs a request.")
+      description =
+          "Also import the jobs of all workflow runs. On GitHub, this takes one API"
+              + " request per run.")
   private boolean jobs;
 
   @Option(

@@ -31,10 +31,11 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline import git}. */
 @Command(
     name = "git",
-    description = "Send the commits and tags of a clone, for lead time and deployment frequency.",
+    description = "Import a clone's commits and tags, for lead time and deployment frequency.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See delivery-metrics/docs/import.md#import-a-clone."
+      "It is safe to interrupt an import and run it again, because nothing is counted"
+          + " twice. See delivery-metrics/docs/import.md#import-a-clone."
     })
 public final class ImportGitCommand extends JsonCommand {
 
@@ -42,7 +43,7 @@ public final class ImportGitCommand extends JsonCommand {
 
   @Mixin private CloneOptions cloneOptions;
 
-  @Parameters(paramLabel = "DIR", description = "The clone; it may be bare.")
+  @Parameters(paramLabel = "DIR", description = "The directory of the clone, which may be bare.")
   private Path directory;
 
   @Option(names = "--org", description = "The organisation. Default: $HOOKLINE_ORG.")
@@ -52,8 +53,9 @@ public final class ImportGitCommand extends JsonCommand {
       names = "--gateway",
       paramLabel = "URL",
       description =
-          "For a CI job: use only this gateway and $HOOKLINE_GIT_SECRET. It sends everything, and"
-              + " duplicates are dropped.")
+          "Send to this gateway with the secret in $HOOKLINE_GIT_SECRET, without any other"
+              + " access to the installation, as in a CI job. The whole history is sent each"
+              + " time, and Hookline drops the duplicates.")
   private Optional<URI> gateway = Optional.empty();
 
   @Override

@@ -32,7 +32,8 @@ import picocli.CommandLine.Spec;
     description = "Serve the metrics and findings to a coding agent.",
     footer = {
       "",
-      "It speaks the Model Context Protocol on stdin and stdout; see delivery-metrics/docs/api.md."
+      "The command is a Model Context Protocol server on stdin and stdout. See"
+          + " delivery-metrics/docs/api.md."
     })
 public final class McpCommand extends InstallationCommand {
 

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
     description = "Print metrics about delivery, reviews, CI and issues.",
     footer = {
       "",
-      "Without a name it lists the panels. delivery-metrics/docs/metrics.md defines the metrics."
+      "Without NAME, the command lists the available panels. The metrics are defined in"
+          + " delivery-metrics/docs/metrics.md."
     })
 public final class PanelCommand extends JsonCommand {
 

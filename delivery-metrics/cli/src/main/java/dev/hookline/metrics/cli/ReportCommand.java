@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline report}. */
 @Command(
     name = "report",
-    description = "Write the main pages as one HTML file, for mail and archives.")
+    description = "Export the main pages as one HTML file, to e-mail or archive.")
 public final class ReportCommand extends InstallationCommand {
 
   @Mixin private FilterOptions filter;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline where}. */
 @Command(
     name = "where",
-    description = "Say whether an issue is live, or what became of a delivery.",
+    description = "Show whether an issue is live, or what happened to a delivery.",
     footer = {
       "",
       "The exit code is 1 if nothing matches. delivery-metrics/docs/search.md has examples."
@@ -38,7 +38,9 @@ public final class WhereCommand extends JsonCommand {
       paramLabel = "WHAT",
       arity = "1..*",
       description =
-          "A service, a team, an issue key such as SHOP-12, a pull request such as shop#12, a commit, the URL of one, words of a title, or the id of an event or a delivery.")
+          "What to look for: a service, a team, an issue (SHOP-12), a pull request"
+              + " (shop#12), a commit, the URL of an issue, pull request or commit, words from a"
+              + " title, or the id of an event or a delivery.")
   private List<String> words = List.of();
 
   @Option(names = "--org", description = "The organisation. Optional if there is only one.")

@@ -49,7 +49,8 @@ public final class MetricsDemo implements DemoPlugin {
       names = "--git",
       paramLabel = "DIR",
       description =
-          "Import this clone instead, and print its DORA metrics. Uses a stack that is up.")
+          "Import this git clone instead of simulating a company, and print its DORA"
+              + " metrics. If a stack is already running, it is used.")
   private @Nullable Path clone;
 
   @Override

@@ -60,14 +60,15 @@ public final class PipelineBench extends Benchmark {
   @Option(
       names = "--events",
       paramLabel = "N",
-      description = "Size of the backlog. Its first 60 %% warm up the JVM.")
+      description = "The number of events in the backlog. The first 60 %% warm up the JVM.")
   private int events = 600_000;
 
   @Option(
       names = "--identities",
       paramLabel = "N",
       description =
-          "Instead, compare the whole job on small events with N and with a million identities in its state.")
+          "Measure the effect of state size instead: run the whole job on small events,"
+              + " once with N identities in its state and once with a million.")
   private int identities;
 
   private ServerGroup stack;

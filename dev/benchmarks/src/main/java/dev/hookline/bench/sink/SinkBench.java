@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "sink",
-    description = "Compare the sink's throughput with the client and with JDBC.")
+    description = "Compare the sink's throughput with ClickHouse's client and with JDBC.")
 public final class SinkBench extends Benchmark {
 
   /** For the start, the preparation and the end of a run. */
@@ -73,14 +73,16 @@ public final class SinkBench extends Benchmark {
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 30;
 
-  @Option(names = "--warmup", paramLabel = "N", description = "Seconds before each measurement.")
+  @Option(names = "--warmup", paramLabel = "N", description =
+      "Seconds of warm-up before each measurement.")
   private int warmup = 15;
 
   @Option(
       names = "--rate",
       paramLabel = "ROWS",
       description =
-          "Measure only the checkpoints of the exactly-once sink, at this rate and with merges.")
+          "Measure only the checkpoints of the exactly-once sink, at this many rows per"
+              + " second and with ClickHouse's merges enabled.")
   private long rate;
 
   private EmbeddedClickHouse server;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline down}. */
 @Command(
     name = "down",
-    description = "Stop the stack. Its data stays.",
+    description = "Stop the local stack and keep its data.",
     mixinStandardHelpOptions = true)
 public final class DownCommand implements Callable<Integer> {
 

@@ -27,8 +27,9 @@ public final class LogsCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "COMPONENT",
       description =
-          "gateway, kafka, redis, clickhouse, flink (the same as flink-jobmanager),"
-              + " flink-tm-1, flink-tm-2, postgres, worker, console; after 'up --detach' also supervisor.")
+          "One of gateway, kafka, redis, clickhouse, flink-jobmanager (or flink),"
+              + " flink-tm-1, flink-tm-2, postgres, worker and console. After 'up --detach',"
+              + " there is also a supervisor log.")
   private String component;
 
   @Option(

@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
     description = "Start the whole stack on this machine.",
     footer = {
       "",
-      "Ports are chosen at the first start and kept; fix one by HOOKLINE_GATEWAY_PORT=8080,"
-          + " HOOKLINE_KAFKA_PORT and so on."
+      "Ports are chosen at the first start and reused afterwards. To choose one yourself,"
+          + " set HOOKLINE_GATEWAY_PORT, HOOKLINE_KAFKA_PORT and so on."
     },
     mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
@@ -48,20 +48,26 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(
       names = "--detach",
-      description = "Return when all is up; without it, stay until Ctrl-C and stop everything.")
+      description =
+          "Run in the background, and return once everything is up. Without this option,"
+              + " the stack runs until you press Ctrl-C.")
   private boolean detach;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The gateway's configuration. Default: conf/gateway.yaml, else conf/demo.yaml.")
+      description =
+          "The gateway's configuration. Default: conf/gateway.yaml if it exists, otherwise"
+              + " conf/demo.yaml.")
   private @Nullable Path config;
 
   @Option(
       names = "--with",
       split = ",",
       paramLabel = "COMPONENT",
-      description = "Also start: outbox (PostgreSQL, for alerts and for outages of Kafka).")
+      description =
+          "Also start an optional component: 'outbox' is PostgreSQL, which stores alerts,"
+              + " and events while Kafka is down.")
   private @Nullable List<String> with;
 
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")

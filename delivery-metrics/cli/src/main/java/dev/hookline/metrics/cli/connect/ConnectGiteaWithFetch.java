@@ -25,7 +25,8 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   @Option(
       names = "--server",
       description =
-          "Gitea's address. With a token in HOOKLINE_GITEA_TOKEN, the worker fetches the commits that a push leaves out.")
+          "The URL of the Gitea server. If HOOKLINE_GITEA_TOKEN is set, the worker fetches"
+              + " the commits that a push webhook omits.")
   private Optional<URI> server = Optional.empty();
 
   @Override

@@ -23,8 +23,9 @@ public final class ConnectWithImport {
       description = "Create a GitHub App, and import the history.",
       footer = {
         "",
-        "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",
-        "Exit code 1 if a step is still missing; run it again to continue."
+        "If the gateway has no public address, set HOOKLINE_GITHUB_TOKEN and omit --url."
+            + " The worker then runs an import every hour.",
+        "The exit code is 1 if the setup is not finished yet. Run the command again to continue."
       })
   static final class GitHub extends ConnectGitHubCommand {
     @Override
@@ -48,7 +49,9 @@ public final class ConnectWithImport {
 
   @Command(
       name = "gitlab",
-      footer = "%nWith HOOKLINE_GITLAB_TOKEN, it also imports and reconciles.")
+      footer =
+          "%nIf HOOKLINE_GITLAB_TOKEN is set, Hookline also imports the history and"
+              + " recovers missed deliveries.")
   static final class GitLab extends ConnectSecretCommand.GitLab {
     @Override
     protected String workerNote(boolean hasToken) {
@@ -67,7 +70,7 @@ public final class ConnectWithImport {
     }
   }
 
-  @Command(name = "git", description = "Generate the secret that signs 'hookline import git'.")
+  @Command(name = "git", description = "Generate the signing secret for 'hookline import git'.")
   static final class Git extends ConnectSecretCommand {
     Git() {
       super(

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "analytics",
     description = {
-      "Measure how fresh the facts are, what they cost, and the pages.",
-      "It loads two years of 480 people and 200 repositories, and later a monorepo",
+      "Measure the latency and cost of the facts, and the speed of the pages.",
+      "Loads two years of data for 480 people and 200 repositories, then a monorepo",
       "and a second organisation."
     })
 public final class AnalyticsBench extends Benchmark {
@@ -73,7 +73,8 @@ public final class AnalyticsBench extends Benchmark {
   @Option(names = "--events", paramLabel = "N", description = "Approximate number of events.")
   private long events = 10_500_000;
 
-  @Option(names = "--monorepo", paramLabel = "N", description = "Pull requests of the monorepo.")
+  @Option(names = "--monorepo", paramLabel = "N", description =
+      "The number of pull requests in the monorepo.")
   private long monorepoSize = 100_000;
 
   /** Two repositories, so that two accounts with one login are active. */

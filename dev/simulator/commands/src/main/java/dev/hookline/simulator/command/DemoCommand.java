@@ -17,13 +17,15 @@ import picocli.CommandLine.Option;
 /** {@code hookline demo}. */
 @Command(
     name = "demo",
-    description = "Start everything with a simulated company, and prove the counts.",
+    description = "Start everything, send simulated webhooks, and audit the result.",
     footer = {
       "",
-      "With --installation it only sends and checks, and starts or kills nothing;"
-          + " no other sender may send meanwhile.",
-      "Exit code 0 when the rows match Kafka and the sender's history, and the kill interrupted a"
-          + " checkpoint (not checked with --installation), 1 when a check failed, 2 when the result is inconclusive."
+      "With --installation, the demo only sends webhooks and checks the result, without"
+          + " starting or killing any process. Nothing else may send to the installation during"
+          + " that time.",
+      "Exit code 0: the rows match both Kafka and what was sent, and the TaskManager was"
+          + " killed during a checkpoint (not checked with --installation); 1: a check failed; 2:"
+          + " the result is inconclusive."
     },
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {

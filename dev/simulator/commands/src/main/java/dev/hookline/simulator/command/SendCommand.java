@@ -35,12 +35,12 @@ import picocli.CommandLine.Option;
 /** {@code hookline send}. */
 @Command(
     name = "send",
-    description = "Send webhooks to the gateway as a provider would, signed.",
+    description = "Send signed webhooks to the gateway, as a provider would.",
     footer = {
       "",
       "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
           + " --keep-times or --delivery. The body of a custom source is never changed.",
-      "Exit code 0 when each was acknowledged, 1 when one was refused, 2 when one got no response."
+      "Exit code 0: all webhooks were acknowledged; 1: one was refused; 2: one got no response."
     },
     mixinStandardHelpOptions = true)
 public final class SendCommand implements Callable<Integer> {
@@ -81,7 +81,8 @@ public final class SendCommand implements Callable<Integer> {
   @Option(
       names = "--event",
       description =
-          "The event type, such as pull_request. Needed if the sender names it in a header.")
+          "The event type, such as pull_request. Required for senders that put the type in"
+              + " a header.")
   private @Nullable String event;
 
   @Option(
