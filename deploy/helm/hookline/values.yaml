@@ -1,4 +1,4 @@
-# docs/install/kubernetes.md describes the installation. No value holds a password: they are in Secrets that you create.
+# docs/install/kubernetes.md describes the installation. Passwords are not values: they go into Secrets that you create.
 # Each `settings` is merged over the file that the chart writes for that process (docs/reference/configuration.md).
 
 image:
@@ -18,7 +18,7 @@ connections: hookline-connections
 kafka:
   # Required. host:port, separated by commas.
   bootstrapServers: ""
-  # Starts the names of topics, consumer group and Redis keys, such as "staging.". Set it before the first install.
+  # A prefix for the topics, the consumer group and the Redis keys, such as "staging.". Set it before the first install.
   prefix: ""
   # For SASL and TLS: a Secret with the key kafka.properties. Its keys become files in /etc/hookline.
   secret: ""
@@ -51,7 +51,7 @@ outbox:
 s3:
   # Required. s3://bucket/prefix, for this release alone.
   path: ""
-  # for another S3 than Amazon's, such as http://minio:9000; it is used with path-style access
+  # for an S3-compatible store such as http://minio:9000, which is then used with path-style access
   endpoint: ""
 
 # docs/operate/backup.md
@@ -62,7 +62,7 @@ backup:
   interval: ""
 
 gateway:
-  # null leaves the number to an autoscaler of yours
+  # set to null if your own autoscaler manages the number
   replicas: 2
   # The Secret with the webhook secrets. "${file:KEY}" refers to one of its keys.
   secret: hookline-webhooks
@@ -72,7 +72,7 @@ gateway:
   service:
     type: ClusterIP
     annotations: {}
-  # null: the image's 512. Raise the memory in `resources` with it.
+  # null keeps the image's default of 512. If you raise it, raise the memory in `resources` too.
   heapMiB: null
   resources:
     requests: {cpu: 500m, memory: 1Gi}
@@ -82,11 +82,11 @@ job:
   parallelism: 2
   # Quote "on" and "off", or Helm reads them as booleans: {windows: {hourlyActivity: "off"}}
   settings: {}
-  # Flink's options, over those of the image (deploy/docker/flink/config.yaml).
+  # Flink options, which override those of the image (deploy/docker/flink/config.yaml).
   flink:
     # Each checkpoint writes to S3 and to a ConfigMap. Events become visible when it completes.
     execution.checkpointing.interval: 5 s
-  # of both service accounts, such as the role with which they reach S3
+  # annotations for both of the job's service accounts, such as a role that gives access to S3
   serviceAccountAnnotations: {}
   jobManager:
     # A second JobManager, on another node if there is one. It takes over when the leader's node fails.
@@ -96,31 +96,31 @@ job:
       limits: {memory: 1Gi}
   taskManager:
     slots: 2
-    # TaskManagers beyond parallelism / slots. With one, a failover does not wait for a new pod.
+    # Extra TaskManagers, in addition to parallelism / slots. With a spare, a failover does not wait for a new pod.
     spares: 0
     heapMiB: 640
     # RocksDB's memory
     managedMiB: 512
-    # A pod needs these two, and about 800 MiB more.
+    # A pod needs heapMiB + managedMiB + about 800 MiB.
     resources:
       requests: {cpu: "1", memory: 2Gi}
       limits: {memory: 2Gi}
 
 worker:
   # A Secret with tokens and URLs. "${file:KEY}" in `settings` and `apis` refers to one of its keys.
-  # They must differ from the keys of gateway.secret: the pod of the commands has both in one directory.
+  # Its keys must differ from those of gateway.secret, because the cli pod mounts both in one directory.
   secret: ""
   # The shipped alerts go to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
-  # delivery-metrics/docs/digest-and-comments.md has `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
+  # delivery-metrics/docs/digest-and-comments.md describes the destinations `digest`, `github-comments`, `gitlab-comments`, `gitea-comments` and `jira-comments`.
   settings: {}
   # For the commands reconcile and import, as in conf/apis.yaml: {org: my-company, github: {token: "${file:github-token}"}}
-  # The worker needs `connections` instead.
+  # The worker itself imports and reconciles only what is in the `connections` Secret.
   apis: {}
   # An existing PersistentVolumeClaim for the journals of the imports. Without it, each new pod reads the whole history again.
   journalsClaim: ""
   # Rules in place of the shipped ones, by file name: --set-file 'worker.rules.mine\.sql=mine.sql'
   rules: {}
-  # null: the image's 1024. A very large repository needs more. Raise the memory in `resources` with it.
+  # null keeps the image's default of 1024. A very large repository needs more, and then more memory in `resources` too.
   heapMiB: null
   resources:
     requests: {cpu: 500m, memory: 1400Mi}
@@ -141,7 +141,7 @@ cli:
   enabled: true
   # An existing PersistentVolumeClaim for the list of erasures. Without it `hookline erase` refuses to run.
   erasuresClaim: ""
-  # Also those of the migrations. The heap grows up to 3 GiB when an audit computes the facts of a large scope.
+  # These also apply to the migration hook. The heap grows up to 3 GiB when an audit computes the facts of a large scope.
   resources:
     requests: {cpu: 50m, memory: 256Mi}
     limits: {memory: 3584Mi}

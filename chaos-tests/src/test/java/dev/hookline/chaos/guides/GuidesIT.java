@@ -87,7 +87,7 @@ class GuidesIT {
                           "sum_of_normalized_events",
                           "sum_of_pull_requests",
                           "hidden_sum",
-                          "derived-tables.md")
+                          "typed-tables.md#derived-tables")
                       .doesNotContain("fill_events_by_hour"));
     }
     shell.run("sql 'DROP VIEW hookline_own.hidden_sum'");
