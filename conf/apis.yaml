@@ -1,11 +1,12 @@
-# How `hookline connect`, `import` and `reconcile` reach the providers. Each variable can also name a file: append _FILE.
-# The worker takes its providers from the connections (docs/connect/providers.md).
+# How `hookline connect`, `import` and `reconcile` reach the providers' APIs.
+# To read a value from a file, append _FILE to the name of its variable.
+# The worker uses the connections that `hookline connect` has stored instead (docs/connect/providers.md).
 org: "${HOOKLINE_ORG:-}"
 github:
   # for an Enterprise Server: https://HOST/api/v3
   url: "${HOOKLINE_GITHUB_URL:-}"
   owner: "${HOOKLINE_GITHUB_OWNER:-}"
-  # a token, or an App
+  # either a token, or the id and private key of a GitHub App
   token: "${HOOKLINE_GITHUB_TOKEN:-}"
   appId: "${HOOKLINE_GITHUB_APP_ID:-}"
   appKey: "${HOOKLINE_GITHUB_APP_KEY:-}"
@@ -16,6 +17,6 @@ gitlab:
   token: "${HOOKLINE_GITLAB_TOKEN:-}"
 jira:
   url: "${HOOKLINE_JIRA_URL:-}"
-  # only for Cloud: the mail address of the token's owner
+  # only for Jira Cloud: the email address of the token's owner
   user: "${HOOKLINE_JIRA_USER:-}"
   token: "${HOOKLINE_JIRA_TOKEN:-}"

@@ -1,5 +1,5 @@
-# The gateway's settings for the demo. It listens on loopback only. Its secrets are public unless the
-# environment overrides them, so the local stack replaces them. Copy this file to add your own organisations.
+# The gateway's settings for the demo. By default, the gateway listens on loopback only. The default secrets
+# below are public, so the local stack replaces them. Copy this file to add your own organisations.
 listen: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_GATEWAY_PORT:-8080}"
 admin: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_ADMIN_PORT:-8081}"
 kafka:
@@ -8,7 +8,7 @@ kafka:
   # a Kafka client properties file with the SASL and TLS settings
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
   maxRecordSize: "${HOOKLINE_KAFKA_MAX_RECORD_SIZE:-28MiB}"
-# kafka-or-outbox: PostgreSQL stores the events that Kafka does not confirm
+# with 'kafka-or-outbox', events that Kafka does not acknowledge are stored in PostgreSQL
 durability: "${HOOKLINE_DURABILITY:-kafka}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"

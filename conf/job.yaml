@@ -1,8 +1,8 @@
-# The job's settings; docs/reference/configuration.md has the others with their defaults.
+# The job's settings; docs/reference/configuration.md lists all settings and their defaults.
 kafka:
   bootstrapServers: "${HOOKLINE_KAFKA:-127.0.0.1:9092}"
   prefix: "${HOOKLINE_KAFKA_PREFIX:-}"
-  # how the brokers let the job in: a file of Kafka's own client properties
+  # a Kafka client properties file with the SASL and TLS settings
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
   maxRecordSize: "${HOOKLINE_KAFKA_MAX_RECORD_SIZE:-28MiB}"
 clickhouse:

@@ -1,7 +1,7 @@
 # The worker's settings (docs/operate/monitoring.md#the-worker).
-# It audits new events and fills the typed tables, which needs the writer's password.
-# With an outbox it runs the rules in rules/ and sends their messages.
-# It reconciles the connections. An application adds further tasks.
+# The worker audits new events and fills the typed tables, for which it needs the writer's password, and it checks
+# the connected providers for missed deliveries. If an outbox is configured, it also runs the alert rules in rules/
+# and sends their messages. An application, such as the delivery metrics, adds tasks of its own.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
@@ -16,12 +16,12 @@ clickhouse:
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
-# The key and the list of erasures (docs/operate/personal-data.md). Worker and commands need the same key.
+# The erasure key and list (docs/operate/personal-data.md). The worker and the commands must use the same key.
 erasure:
   directory: "${HOOKLINE_ERASURE_DIR:-}"
   key: "${HOOKLINE_ERASURE_KEY:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-# Deletes payloads after this time, such as 90d. Empty keeps them (docs/operate/personal-data.md#store-less).
+# How long payloads are kept, such as 90d. If empty, they are kept forever (docs/operate/personal-data.md#store-less).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
 backup:
   to: "${HOOKLINE_BACKUP_TO:-}"
@@ -29,15 +29,16 @@ backup:
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
   # such as 1d; without it the worker makes no backups. `hookline up` sets the variable to 1d by default.
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
-  # how many chains stay in a folder on this machine; 0 keeps all
+  # how many backup chains to keep in a directory on this machine; 0 keeps all
   keep: "${HOOKLINE_BACKUP_KEEP:-4}"
-# What `hookline connect` has stored (docs/connect/providers.md). The worker reconciles each GitHub and GitLab in it.
+# The directory in which `hookline connect` stores connections (docs/connect/providers.md).
+# The worker checks each GitHub and GitLab connection for missed deliveries.
 connections: "${HOOKLINE_CONNECTIONS:-}"
-# Where the tasks of a connection send the events that they read from its API, and how often they poll without webhooks.
+# Where the worker sends events that it reads from a provider's API, and how often it polls a connection without webhooks.
 imports:
   gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"
   interval: "${HOOKLINE_IMPORT_INTERVAL:-1h}"
-# A second directory of rules, which a checkout and Compose set. A file of the same name in rules/ takes precedence.
+# A second directory of rules, already set in a checkout and in Compose. A file of the same name in rules/ takes precedence.
 applicationRules: "${HOOKLINE_APPLICATION_RULES:-}"
 destinations:
   # The shipped alerts go here. Without a URL they are off.
@@ -54,8 +55,8 @@ destinations:
     template: slack
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     concurrency: 1
-  # "Live in ..." on pull requests and tickets (delivery-metrics/docs/digest-and-comments.md#comments).
-  # After an unknown outcome they wait for an operator instead of commenting twice.
+  # The "Live in ..." comments on pull requests and tickets (delivery-metrics/docs/digest-and-comments.md#comments).
+  # If a response is lost, the message is held for an operator, because a retry could post the comment twice.
   github-comments:
     url: "${HOOKLINE_GITHUB_COMMENTS_URL:-}"
     headers: {Authorization: "${HOOKLINE_GITHUB_COMMENTS_AUTH:-}"}

@@ -97,7 +97,6 @@ class InstallationTest {
 
   @Test
   void theReferenceListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments(
-        "docs/reference/configuration.md", "Commands", Installation.class);
+    ConfigurationPage.assertDocuments("Settings of the commands", Installation.class);
   }
 }

@@ -7,7 +7,6 @@ import dev.hookline.provider.github.GitHubEventTimes;
 import dev.hookline.provider.jira.JiraEntities;
 import dev.hookline.provider.jira.JiraEventTimes;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,10 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Compares the tables of docs/reference/events.md and docs/reference/events.md with
- * the code.
- */
+/** Compares the tables of docs/reference/events.md with the code. */
 class MetricsDocTest {
 
   private static final Path DOCS = Path.of(System.getProperty("hookline.root", ".."), "docs");
@@ -53,13 +49,13 @@ class MetricsDocTest {
 
   @Test
   void definesEveryMetric() throws IOException {
-    assertThat(rows("## The metrics").map(cells -> code(cells.get(0)).get(0)))
+    assertThat(rows("### The metrics").map(cells -> code(cells.get(0)).get(0)))
         .containsExactlyElementsOf(Arrays.stream(Metric.values()).map(Metric::column).toList());
   }
 
   @Test
   void explainsEveryActorKindAndEveryTimeSource() throws IOException {
-    assertThat(rows("## Who is credited").map(cells -> code(cells.get(0)).get(0)))
+    assertThat(rows("### Who is credited").map(cells -> code(cells.get(0)).get(0)))
         .containsExactlyElementsOf(
             Arrays.stream(ActorKind.values()).map(ActorKind::wireName).toList());
     assertThat(rows("## When an event happened").map(cells -> code(cells.get(0)).get(0)))
@@ -101,8 +97,7 @@ class MetricsDocTest {
 
   /** The cells of the first table below a heading, without its two header lines. */
   private static Stream<List<String>> rows(String heading) throws IOException {
-    return Stream.of("reference/hourly-metrics.md", "reference/event-fields.md")
-        .flatMap(page -> lines(DOCS.resolve(page)))
+    return Files.readAllLines(DOCS.resolve("reference/events.md")).stream()
         .dropWhile(line -> !line.equals(heading))
         .dropWhile(line -> !line.startsWith("|"))
         .takeWhile(line -> line.startsWith("|"))
@@ -112,14 +107,6 @@ class MetricsDocTest {
                 Arrays.stream(line.substring(1, line.length() - 1).split("\\|"))
                     .map(String::strip)
                     .toList());
-  }
-
-  private static Stream<String> lines(Path page) {
-    try {
-      return Files.readAllLines(page).stream();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static List<String> code(String cell) {

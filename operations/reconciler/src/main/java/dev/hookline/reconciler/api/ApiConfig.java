@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Addresses and credentials of the providers' APIs, described in
- * docs/reference/configuration.md#settings-of-the-commands.
+ * docs/reference/configuration.md#providers-apis.
  *
  * @param org the organisation in Hookline, unless a command names one
  * @param github the GitHub API settings

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 class ApiConfigTest {
   @Test
   void theReferenceListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments(
-        "docs/reference/configuration.md", "Providers' APIs", ApiConfig.class);
+    ConfigurationPage.assertDocuments("Providers' APIs", ApiConfig.class);
   }
 }
