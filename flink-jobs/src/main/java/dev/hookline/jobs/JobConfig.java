@@ -38,8 +38,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   }
 
   /**
-   * Validates that the retries of an insert end before a checkpoint times out. While ClickHouse is
-   * unavailable, a checkpoint waits for the inserts of the previous one.
+   * Checks that an insert, including all its retries, gives up before a checkpoint times out. This
+   * matters because a checkpoint waits for the inserts of the previous checkpoint while ClickHouse
+   * is unavailable.
    *
    * @param checkpointTimeout Flink's {@code execution.checkpointing.timeout}
    * @throws SettingException if the retry budget is too large
@@ -59,7 +60,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   }
 
   /**
-   * Returns the dedup horizon, with a state TTL that outlasts every duplicate still in the topic.
+   * Returns the deduplication horizon, with a state TTL that is long enough to detect every
+   * duplicate that may still be in the topic.
    */
   public DedupHorizon dedupHorizon() {
     return DedupHorizon.of(dedup.horizon(), kafka.maxRecordAge());
@@ -80,8 +82,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    *
    * @param bootstrapServers {@code host:port}, separated by commas
    * @param maxRecordSize the topics' {@code max.message.bytes}
-   * @param prefix starts the names of the topics and of the group
-   * @param groupId consumer group that shows the job's progress
+   * @param prefix is prepended to the names of the topics and of the consumer group
+   * @param groupId the consumer group whose committed offsets show the job's progress
    * @param retention the maximum {@code retention.ms} that the topic may have
    * @param segment the maximum {@code segment.ms} that the topic may have
    * @param clientProperties security settings of the Kafka client

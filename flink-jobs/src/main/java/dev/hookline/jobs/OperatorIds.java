@@ -6,7 +6,7 @@ package dev.hookline.jobs;
  */
 public final class OperatorIds {
 
-  /** The Kafka source; its state is the offsets in the topic. Also its name in metrics. */
+  /** The Kafka source, whose state is the offsets in the topic. Metrics use the same name. */
   public static final String SOURCE = "webhook-events";
 
   /** Validates the topic; its state is the topic's id and each partition's next offset. */

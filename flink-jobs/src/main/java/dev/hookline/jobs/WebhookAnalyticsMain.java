@@ -56,21 +56,26 @@ public final class WebhookAnalyticsMain {
     settings.set(PipelineOptions.OBJECT_REUSE, true);
     // Nearly every identity is new. Without a Bloom filter each lookup would read all SST files.
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
-    // An unpartitioned filter of a large file is evicted from the cache and reread for each event.
+    // Partition the filters. Otherwise the filter of a large SST file would be evicted from the
+    // block cache and read again for each event.
     settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
-    // Each checkpoint flushes a file of random keys, so every fourth checkpoint rewrites the whole
-    // base level, however few events arrived. With 2 MB, the five bounded levels hold 22 GB.
+    // Keep the base level small. Each checkpoint flushes a file of random keys, which overlaps the
+    // whole base level, so every fourth checkpoint rewrites that level, however few events have
+    // arrived. With a base of 2 MB, the five levels that have a size limit hold 22 GB.
     settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "2mb");
-    // Levels 0 to 2 are small and often rewritten. The last entry applies to all deeper levels.
+    // Do not compress levels 0 to 2, which are small and often rewritten. The last entry applies to
+    // all deeper levels.
     settings.setString(
         "state.backend.rocksdb.compression.per.level",
         "NO_COMPRESSION;NO_COMPRESSION;NO_COMPRESSION;SNAPPY_COMPRESSION");
-    // With Flink's 2 threads only one compaction runs at a time. In a large state, level 0 would
-    // then grow behind the deeper levels, and each lookup reads a filter of each of its files.
+    // With Flink's default of 2 threads, only one compaction runs at a time. With a large state,
+    // level 0 would then grow while deeper levels are compacted, which slows down lookups, because
+    // each one checks the filter of every level 0 file.
     settings.setString("state.backend.rocksdb.thread.num", "4");
     settings.setString("state.backend.rocksdb.options-factory", RocksDbLimits.class.getName());
-    // An SST file with a single key overlaps no other file, so RocksDB never merges it
-    // (FLINK-26050). At a low rate, each event would add a file to every later checkpoint.
+    // An SST file with a single key overlaps no other file, so RocksDB never compacts it by itself
+    // (FLINK-26050). At a low event rate, each event would add one more file to all later
+    // checkpoints.
     settings.setString("state.backend.rocksdb.manual-compaction.min-interval", "1 min");
     // RocksDB would log several kilobytes for each checkpoint, some of them as warnings.
     settings.setString("state.backend.rocksdb.log.level", "ERROR_LEVEL");
@@ -110,7 +115,7 @@ public final class WebhookAnalyticsMain {
     return Path.of(args[1]);
   }
 
-  /** Exits with a one-line error, because an exception would print Flink's stack traces. */
+  /** Exits with a one-line error, because Flink would print stack traces for an exception. */
   private static void exitWithError(SettingException e) {
     LOG.error("cannot start: {}", e.getMessage());
     System.err.println("cannot start: " + e.getMessage());

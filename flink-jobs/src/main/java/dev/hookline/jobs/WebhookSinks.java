@@ -46,17 +46,23 @@ public record WebhookSinks(
    */
   private static final int PARALLEL_INSERTS = 2;
 
-  /** Hookline's materialized views. A user's view that may be inexact is only a warning. */
+  /**
+   * Hookline's own materialized views, which the sink validates on startup. If a user's view could
+   * count a block twice or miss it, that only causes a warning.
+   */
   static final Set<String> STRICT_VIEWS = Set.of("fill_events_by_hour");
 
-  /** Long enough that only checkpoints flush objects. An earlier flush would only add inserts. */
+  /**
+   * Long enough that in practice only checkpoints flush the objects. Flushing earlier would only
+   * cause more inserts.
+   */
   private static final Duration OBJECT_FLUSH_INTERVAL = Duration.ofMinutes(1);
 
   /**
    * Returns the production sinks: the ClickHouse tables and the dead-letter topic.
    *
-   * <p>Events are written exactly once, including materialized views. The other tables tolerate
-   * duplicates, because a later version replaces a row.
+   * <p>Events are written exactly once, including their materialized views. The other tables are
+   * written at least once, which is enough because a row replaces earlier versions of itself.
    */
   public static WebhookSinks of(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();

@@ -191,8 +191,9 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Stops the gateway, as SIGTERM does. It is no longer ready and accepts no new connections.
-   * In-flight requests finish within their deadline, then the producer sends its remaining records.
+   * Stops the gateway gracefully; SIGTERM calls this. The gateway reports that it is not ready and
+   * stops accepting connections. It then lets in-flight requests finish within their deadline, and
+   * flushes the producer.
    */
   @Override
   public void close() {

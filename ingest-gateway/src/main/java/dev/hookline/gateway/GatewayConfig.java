@@ -28,7 +28,7 @@ import java.util.Set;
  *
  * @param listen the address for webhooks; port 0 picks a free port
  * @param admin the address for health and metrics
- * @param allowedHosts further names at which the admin address answers
+ * @param allowedHosts additional host names that the admin server accepts in the Host header
  * @param demo whether the public secrets of conf/demo.yaml are accepted
  * @param durability where an event must be stored before the gateway responds with 202
  * @param outbox used if the durability is kafka-or-outbox
@@ -99,7 +99,7 @@ public record GatewayConfig(
    *
    * @param bootstrapServers {@code host:port}, separated by commas
    * @param maxRecordSize the topics' {@code max.message.bytes}
-   * @param prefix starts the names of the topic and of the keys in Redis
+   * @param prefix is prepended to the topic's name and to the keys in Redis
    * @param buffer memory for unacknowledged records; if it is full, the response is 503
    */
   public record Kafka(
@@ -152,7 +152,8 @@ public record GatewayConfig(
   }
 
   /**
-   * The limits of one gateway. At a maximum, the oldest unfinished request gets 503.
+   * The limits of one gateway. When an in-flight limit is reached, the oldest request whose body is
+   * still being read is evicted with a 503.
    *
    * @param maxInFlightBytes memory for the bodies of all concurrent requests
    * @param requestTimeout the time from a request's headers to its response

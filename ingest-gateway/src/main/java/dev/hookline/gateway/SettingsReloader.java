@@ -68,8 +68,8 @@ final class SettingsReloader implements AutoCloseable {
   }
 
   /**
-   * Loads the settings, and applies a change once two consecutive loads agree. A half-written file
-   * can be valid.
+   * Loads the settings, and applies a change only once two consecutive loads agree, because a
+   * half-written file can happen to be valid.
    */
   void check() {
     LoadResult loaded = load();
@@ -86,7 +86,7 @@ final class SettingsReloader implements AutoCloseable {
     } catch (SettingException e) {
       return new LoadResult(null, e.getMessage());
     } catch (RuntimeException e) {
-      // The message may quote a secret.
+      // Report only the exception's class, because its message may quote a secret.
       return new LoadResult(
           null,
           "loading the gateway's settings file failed with "

@@ -11,8 +11,8 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record and the table that stores it. A column has its component's name in snake_case. Nested
- * records are flattened without a prefix.
+ * A record class and the table that stores it. Each column is named after a record component, in
+ * snake_case. Nested records are flattened without a prefix.
  */
 public record ObjectType(Class<? extends ModelObject> type, String table) {
   /**
@@ -58,7 +58,10 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     return row;
   }
 
-  /** Returns a copy of an object with other values. A nested record is one value. */
+  /**
+   * Returns a copy of an object with each value replaced by {@code newValue}. A nested record is
+   * passed as a single value.
+   */
   public ModelObject copy(
       ModelObject object, BiFunction<Column, @Nullable Object, @Nullable Object> newValue) {
     List<@Nullable Object> values = new ArrayList<>();

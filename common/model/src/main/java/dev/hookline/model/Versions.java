@@ -3,10 +3,11 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * Computes versions from an event's data, so that the order of events does not matter.
+ * Computes the version of an object's row from the event's data alone, so that the same row wins in
+ * whatever order the events arrive.
  *
- * <p>A version has 63 bits: 1 for {@link #earliest}, 42 for the time in milliseconds, 2 for the
- * rank, and 18 of a hash that breaks ties.
+ * <p>A version has 63 bits: 1 that marks {@link #earliest}, 42 for the time in milliseconds, 2 for
+ * the rank, and 18 for a hash that breaks ties.
  */
 public final class Versions {
   /** The highest rank. The lowest is 0. */
@@ -42,8 +43,8 @@ public final class Versions {
   }
 
   /**
-   * Returns a version that makes the latest state win, but loses to each version from {@link
-   * #latest} with a time after 1978. It gives up 4 bits of the hash for that.
+   * Returns a version that makes the latest state win, but is lower than every version from
+   * {@link #latest} with a time after 1978. To achieve this, it drops 4 bits of the hash.
    */
   public static long provisional(Instant time, long hash) {
     return latest(time, 0, hash) >>> 4;
@@ -54,7 +55,10 @@ public final class Versions {
     return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);
   }
 
-  /** Returns a non-cryptographic hash of two strings. Stored versions depend on it. */
+  /**
+   * Returns a non-cryptographic hash of two strings. It must not change, because stored versions
+   * depend on it.
+   */
   public static long hash(String first, String second) {
     long hash = (((long) first.hashCode() << 32) ^ Integer.toUnsignedLong(second.hashCode()));
     // The finalizer of SplitMix64.

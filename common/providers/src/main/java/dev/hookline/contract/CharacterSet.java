@@ -1,7 +1,8 @@
 package dev.hookline.contract;
 
 /**
- * Some ASCII characters. Each event has several texts to check, and a regular expression is slow.
+ * A set of ASCII characters, for validating names and ids. It is a lookup table, because every
+ * event has several strings to check, and a regular expression would be slow.
  */
 final class CharacterSet {
 

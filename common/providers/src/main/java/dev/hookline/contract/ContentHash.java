@@ -15,8 +15,9 @@ public final class ContentHash {
   }
 
   /**
-   * Derives an event id from the type and the body, for providers without a shared id. A NUL
-   * separates the two, so different pairs never give the same input.
+   * Derives an event id from the event type and the body, for providers that send no id that is the
+   * same across webhooks. A NUL byte separates the two, so different pairs never produce the same
+   * hash input.
    */
   public static String ofEvent(String eventType, byte[] body) {
     MessageDigest digest = sha256();

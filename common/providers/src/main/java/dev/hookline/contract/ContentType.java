@@ -6,7 +6,7 @@ import java.util.Optional;
 public enum ContentType {
   /** The body is the JSON. */
   JSON("application/json"),
-  /** The JSON is the form's field {@code payload} (GitHub's other content type). */
+  /** The JSON is in the form's {@code payload} field, as GitHub can be configured to send it. */
   FORM("application/x-www-form-urlencoded");
 
   private final String wireName;

@@ -77,7 +77,7 @@ public record EventIdentity(String org, String source, String eventId) {
         text.substring(0, first), text.substring(first + 1, second), text.substring(second + 1));
   }
 
-  /** Returns the form that Kafka keys, claim keys and logs use. */
+  /** Returns {@code org:source:eventId}, as used in Kafka keys, claim keys and logs. */
   @Override
   public String toString() {
     return org + ":" + source + ":" + eventId;

@@ -29,9 +29,11 @@ public final class JsonBody {
 
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
-          // RFC 8259 requires UTF-8. Detecting UTF-16 would store unreadable payloads.
+          // RFC 8259 requires UTF-8. If UTF-16 were detected and accepted, the stored payload would
+          // be unreadable.
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
-          // Two million different names take 0.3 s to read, and 5 s when each is interned.
+          // Interning is slow: reading two million different names takes 5 s with it, and 0.3 s
+          // without.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .streamReadConstraints(
               StreamReadConstraints.builder()
@@ -47,7 +49,7 @@ public final class JsonBody {
   /**
    * Creates a streaming parser with these limits. The caller closes it.
    *
-   * @throws MalformedBodyException if a form has no field {@code payload} or invalid
+   * @throws MalformedBodyException if a form has no {@code payload} field, or invalid
    *     percent-encoding
    */
   public static JsonParser parser(ContentType contentType, byte[] body) throws IOException {
@@ -55,7 +57,8 @@ public final class JsonBody {
   }
 
   /**
-   * Returns the body itself, not a copy, or the decoded field {@code payload} of a form.
+   * Returns the JSON of a body: the body itself (not a copy), or the decoded {@code payload} field
+   * of a form.
    *
    * @throws MalformedBodyException as {@link #parser}
    */
@@ -72,7 +75,8 @@ public final class JsonBody {
     if (body.length == 0) {
       throw new MalformedBodyException("the body is empty");
     }
-    // No signature covers Content-Type. Read as a form, signed JSON could yield a forged payload.
+    // The signature does not cover Content-Type, so an attacker could resend signed JSON as a form,
+    // and a "payload=" inside one of its strings would then become a forged payload.
     if (contentType == ContentType.FORM && !startsLikeForm(body)) {
       throw new MalformedBodyException(
           "a form must start with a field name, such as 'payload'; for JSON, set Content-Type to application/json");
@@ -96,12 +100,14 @@ public final class JsonBody {
     }
   }
 
-  /** Returns whether a body starts with a field name. No JSON object or array does. */
+  /**
+   * Returns whether a body starts like a form field's name, which JSON objects and arrays never do.
+   */
   public static boolean startsLikeForm(byte[] body) {
     return body.length > 0 && (Character.isLetterOrDigit(body[0]) || body[0] == '_');
   }
 
-  /** Returns whether a form has the field {@code payload}. */
+  /** Returns whether a form has a {@code payload} field. */
   public static boolean hasPayloadField(byte[] form) {
     return payloadStart(form, 0) >= 0;
   }

@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes and decodes records in version 1 of the wire format. The key is {@link
- * EventIdentity#toString()}, the value is the body as received, and the rest is in the {@link
- * Headers}.
+ * Encodes and decodes records in version 1 of the wire format. The key is
+ * {@link EventIdentity#toString()}, the value is the body as received, and the rest is in the
+ * {@link Headers}.
  *
- * <p>Golden files in the tests pin the format, because a change would break the records in Kafka.
+ * <p>Golden files in the tests pin the format, because a change would make the records that are
+ * already in Kafka unreadable.
  */
 public final class RecordCodec {
 
@@ -137,7 +138,7 @@ public final class RecordCodec {
 
   private static String text(String name, byte[] bytes) throws InvalidRecordException {
     String text = new String(bytes, UTF_8);
-    // Malformed input is decoded as U+FFFD, which has other bytes.
+    // Invalid UTF-8 is decoded to U+FFFD, so encoding it again gives different bytes.
     if (!Arrays.equals(text.getBytes(UTF_8), bytes)) {
       throw new InvalidRecordException(RejectReason.INVALID_HEADER, name + " is not UTF-8");
     }

@@ -12,25 +12,34 @@ import java.util.Map;
  *     max.message.bytes}
  */
 public record RecordLimit(Size max) {
-  /** The setting's minimum. It is above the producers' batch size and the git import's events. */
+  /**
+   * The setting's minimum, which is larger than the producers' batch size and than the events of
+   * the git import.
+   */
   public static final String MIN = "900KiB";
 
   /** The setting's maximum and default. */
   public static final String MAX = (Topics.MAX_RECORD_BYTES >> 20) + "MiB";
 
-  /** Has room for the largest body. */
+  /** The default limit, which is large enough for the largest body that the gateway accepts. */
   public static final RecordLimit DEFAULT = new RecordLimit(Size.parse(MAX));
 
-  /** The batch's header, the record's own fields, and the compression's frame. */
+  /** The space for the batch header, the record's own fields, and the compression frame. */
   private static final int BATCH_OVERHEAD_BYTES = 128;
 
   /** Kafka writes two lengths of up to 5 bytes for each header. */
   private static final int HEADER_OVERHEAD_BYTES = 10;
 
-  /** Less than the smallest limit, by more than a record's key and headers can take. */
+  /**
+   * A body up to this size always fits, because the smallest limit leaves more room above it than a
+   * record's key and headers can take.
+   */
   private static final int ALWAYS_FITS_BYTES = 512 * 1024;
 
-  /** Like {@link #fits(WireRecord)}, and encodes only a record that is near the limit. */
+  /**
+   * Like {@link #fits(WireRecord)}, but does not encode a record whose body is small enough to
+   * always fit.
+   */
   public boolean fits(WebhookRecord record) {
     return record.body().length <= ALWAYS_FITS_BYTES || fits(RecordCodec.encode(record));
   }

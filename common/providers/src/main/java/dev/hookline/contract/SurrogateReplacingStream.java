@@ -23,7 +23,7 @@ final class SurrogateReplacingStream extends InputStream {
   private int position;
   private int scanned;
 
-  /** The offset of the last unpaired escape. The end of a read may split it. */
+  /** The offset of the last unpaired escape, which is remembered because it may span two reads. */
   private int unpaired = -ESCAPE_LENGTH;
 
   SurrogateReplacingStream(byte[] json) {
@@ -72,7 +72,10 @@ final class SurrogateReplacingStream extends InputStream {
     return i;
   }
 
-  /** The XOR turns each backslash into zero, and only a zero byte starts a borrow. */
+  /**
+   * Tests eight bytes at once. The XOR turns each backslash into a zero byte, which the subtraction
+   * then detects, because only a zero byte starts a borrow.
+   */
   private static boolean hasBackslash(long bytes) {
     long zeroed = bytes ^ (LOWEST_BITS * '\\');
     return ((zeroed - LOWEST_BITS) & ~zeroed & (LOWEST_BITS << 7)) != 0;

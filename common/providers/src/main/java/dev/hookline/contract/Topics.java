@@ -1,8 +1,8 @@
 package dev.hookline.contract;
 
 /**
- * The Kafka topics and their limits. In Kafka, each name follows {@code kafka.prefix}. Rows and the
- * outbox have the name without the prefix.
+ * The Kafka topics and their limits. In Kafka, {@code kafka.prefix} is prepended to each name,
+ * whereas ClickHouse rows and the outbox store the name without the prefix.
  */
 public final class Topics {
 
@@ -28,9 +28,10 @@ public final class Topics {
   public static final long SEGMENT_MS = 24L * 60 * 60 * 1000;
 
   /**
-   * {@code message.timestamp.before.max.ms} of the events' topic: 23 hours. The broker then refuses
-   * the records of a gateway whose clock is so far behind that new events would count as future
-   * events. A smaller limit would stop all deliveries to a broker with a wrong time zone.
+   * {@code message.timestamp.before.max.ms} of the events topic: 23 hours. It makes the broker
+   * refuse records from a gateway whose clock is so far behind that new events would appear to be
+   * from the future. With a smaller limit, a broker with a wrong time zone would refuse all
+   * deliveries.
    */
   public static final long TIMESTAMP_BEFORE_MAX_MS = 23L * 60 * 60 * 1000;
 

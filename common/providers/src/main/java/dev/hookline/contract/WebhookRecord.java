@@ -14,13 +14,14 @@ import java.util.Optional;
  * @param hookId the provider's id of the webhook; empty if it sends none
  * @param deliveryId the provider's id of the delivery; empty if it sends none
  * @param eventType the provider's event type, 1 to 255 characters
- * @param receivedAt when the gateway received it, in whole milliseconds; decides lateness
+ * @param receivedAt when the gateway received it, in whole milliseconds; determines whether the
+ *     event is late
  * @param contentHash {@link ContentHash#of} the body, computed by the gateway
  * @param body the bytes as received; must not be modified
- * @param eventTime when a custom source's event happened; empty if that is unknown, and for other
- *     sources, whose time the job reads from the body
- * @param retriesDiffer whether this is a duplicate, and no conflict, if an earlier record has the
- *     same identity and another body
+ * @param eventTime when a custom source's event happened. Empty if that is unknown, and for all
+ *     other sources, because the job reads their time from the body.
+ * @param retriesDiffer whether the sender may change the body when it retries. If so, a different
+ *     body under the same identity is a duplicate rather than a conflict.
  */
 public record WebhookRecord(
     EventIdentity identity,

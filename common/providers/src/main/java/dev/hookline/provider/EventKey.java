@@ -7,13 +7,14 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Identifies an event by its content. A webhook and its imported duplicate have equal keys but
- * different ids.
+ * Identifies an event by its content, so that a webhook and the imported copy of the same event
+ * have equal keys although their ids differ.
  *
- * @param name event type, action and object, such as {@code pull_request:closed:1234}. It becomes
- *     part of an event id, which an erasure cannot change. So hash any text that people choose with
- *     {@link #digest}
- * @param second epoch second, for an action that can repeat on one object; otherwise 0
+ * @param name the event type, action and object, such as {@code pull_request:closed:1234}. It
+ *     becomes part of an event id, which an erasure cannot change, so any text that people choose
+ *     must be hashed with {@link #digest}.
+ * @param second the epoch second, for an action that can happen to one object repeatedly; otherwise
+ *     0
  */
 public record EventKey(String name, long second) {
   /** The prefix of every imported event's id. */
@@ -34,8 +35,8 @@ public record EventKey(String name, long second) {
   }
 
   /**
-   * Returns the value in the column {@code import_keys}: a hash of the name, plus the second. So
-   * the same action one second later has the next number.
+   * Returns the value for the {@code import_keys} column: a hash of the name plus the second. The
+   * same action one second later therefore has the next number.
    */
   public long number() {
     return HexFormat.fromHexDigitsToLong(digest(name)) + second;

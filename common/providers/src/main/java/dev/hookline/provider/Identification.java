@@ -14,8 +14,8 @@ public sealed interface Identification {
   String RECONCILE_PREFIX = "reconcile:";
 
   /**
-   * Identifies an event by its {@link #contentId}, for providers whose ids differ between two
-   * webhooks that send the same event.
+   * Identifies an event by its {@link #contentId}. This is for providers that use different ids
+   * when two webhooks send the same event.
    *
    * @param header the optional header with the delivery's id
    * @param typeField the body's field that holds the event type, for error messages
@@ -36,8 +36,8 @@ public sealed interface Identification {
   }
 
   /**
-   * Returns the hash of type and body. An imported or recovered event keeps its delivery id
-   * instead, because two runs can build different bodies for it.
+   * Returns the hash of the event type and the body. An imported or recovered event uses its
+   * delivery id instead, because two runs can build different bodies for the same event.
    */
   static String contentId(String deliveryId, String eventType, byte[] body) {
     return deliveryId.startsWith(IMPORT_PREFIX) || deliveryId.startsWith(RECONCILE_PREFIX)
@@ -68,7 +68,10 @@ public sealed interface Identification {
     }
   }
 
-  /** The request is no event: the sender tests the URL, and expects this field in the response. */
+  /**
+   * The request is not an event but a test of the URL. The sender expects this field in the
+   * response.
+   */
   record Handshake(String field, String value) implements Identification {}
 
   /**

@@ -16,8 +16,8 @@ import java.util.Objects;
  * A row of {@code normalized_events}, derived only from its Kafka record. It must not be modified,
  * because it is passed on without copying.
  *
- * @param identity columns org, source and event_id
- * @param importKeys column import_keys: each {@link EventKey#number}
+ * @param identity the org, source and event_id columns
+ * @param importKeys the import_keys column, with the {@link EventKey#number} of each key
  * @param objects the rows of the object tables
  */
 public record NormalizedEvent(
@@ -30,8 +30,8 @@ public record NormalizedEvent(
     List<Long> importKeys,
     List<ModelObject> objects) {
   /**
-   * The delivery's metadata: columns event_type, delivery_id, hook_id, received_at, content_hash,
-   * topic_id, kafka_partition and kafka_offset.
+   * The delivery's metadata, stored in the event_type, delivery_id, hook_id, received_at,
+   * content_hash, topic_id, kafka_partition and kafka_offset columns.
    *
    * @param deliveryId empty if the provider sends none
    * @param hookId empty if the provider sends none
@@ -52,8 +52,8 @@ public record NormalizedEvent(
       boolean retriesDiffer) {}
 
   /**
-   * The action, its repository, actor and entity: columns action, repo_id, repo_name, actor_id,
-   * actor_login, actor_kind and entity_id.
+   * What happened, where, and who did it, stored in the action, repo_id, repo_name, actor_id,
+   * actor_login, actor_kind and entity_id columns.
    *
    * @param action empty if the event type has no actions
    * @param repoId GitHub's repository id or Jira's project id; 0 if there is none
@@ -64,7 +64,8 @@ public record NormalizedEvent(
       String action, long repoId, String repoName, Actor actor, String entityId) {}
 
   /**
-   * The event time: columns payload_time, event_time, event_time_source and late.
+   * When the event happened, stored in the payload_time, event_time, event_time_source and late
+   * columns.
    *
    * @param payloadTime the time in the payload; the epoch if there is none
    * @param eventTime the time in the payload, or else the time of receipt; whole milliseconds
@@ -74,7 +75,8 @@ public record NormalizedEvent(
       Instant payloadTime, Instant eventTime, EventTimeSource source, boolean late) {}
 
   /**
-   * The event's metric counts: columns person_id, person_login and contributions.
+   * What the event adds to the hourly metrics and for whom, stored in the person_id, person_login
+   * and contributions columns.
    *
    * @param personId the credited person; empty if the counts go only into the totals
    * @param personLogin the person's display name; empty if personId is empty
@@ -100,11 +102,11 @@ public record NormalizedEvent(
   }
 
   /**
-   * The body: columns payload and payload_size. The arrays are shared, not copied.
+   * The body, stored in the payload and payload_size columns. The arrays are shared, not copied.
    *
    * @param body the bytes as received; null if there are more than {@link #MAX_STORED_BYTES}
-   * @param json column payload: the body's JSON as clean UTF-8; null if the body is null. It is
-   *     usually the same array as the body
+   * @param json the payload column: the body's JSON as valid UTF-8, or null if the body is null. It
+   *     is usually the same array as the body.
    * @param size the size of the received body, in bytes
    */
   public record Payload(byte[] body, byte[] json, ContentType contentType, long size) {
@@ -114,7 +116,7 @@ public record NormalizedEvent(
     /**
      * Creates a payload. Drops the body if it is too large to store.
      *
-     * @param json the body itself, or the decoded field {@code payload} of a form
+     * @param json the body itself, or the decoded {@code payload} field of a form
      */
     public static Payload of(byte[] body, byte[] json, ContentType contentType) {
       return body.length <= MAX_STORED_BYTES
@@ -147,7 +149,7 @@ public record NormalizedEvent(
     objects = List.copyOf(objects);
   }
 
-  /** Returns a copy whose receipt has this id of Kafka's topic. */
+  /** Returns a copy with the given Kafka topic id in its receipt. */
   public NormalizedEvent inTopic(String topicId) {
     Receipt receiptInTopic =
         new Receipt(

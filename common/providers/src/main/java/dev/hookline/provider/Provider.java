@@ -21,7 +21,7 @@ import java.util.Optional;
 public interface Provider {
 
   /**
-   * Returns the name used in URLs, settings, identities and the column {@code source}. It must
+   * Returns the name used in URLs, settings, identities and the {@code source} column. It must
    * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.
    */
   String name();
@@ -63,8 +63,9 @@ public interface Provider {
   boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
   /**
-   * Validates the fields of a verified body, which may be malformed JSON. Implement this only if
-   * the sender can fix its request. A webhook is accepted as it is.
+   * Validates the fields of a body whose signature is valid, but which may still be malformed JSON.
+   * Implement this only if the sender can correct its request. A third party's webhook should be
+   * accepted as it is.
    *
    * @return an error for the sender; empty if the body is valid
    */
@@ -73,7 +74,7 @@ public interface Provider {
   }
 
   /**
-   * Validates the time of signing, if that is in the body and not in a header.
+   * Validates the signature's timestamp, for providers that put it in the body instead of a header.
    *
    * @param delivery has a valid signature and well-formed JSON
    * @return an error for the sender; empty if the delivery is recent
@@ -123,7 +124,7 @@ public interface Provider {
   /**
    * Validates a payload in the job, before {@link #extract} and {@link #objects} read it.
    *
-   * @return the reason to store it as a reject, which must not quote it; empty if it is readable
+   * @return the reason for rejecting the payload, which must not quote it; empty if it is readable
    */
   default Optional<String> validatePayload(String eventType, Fields fields) {
     return Optional.empty();
@@ -137,9 +138,9 @@ public interface Provider {
   ExtractedEvent extract(String eventType, Fields fields);
 
   /**
-   * Returns the objects that an event is about, with distinct keys. The normalizer adds the
-   * accounts and the repository. A payload that lacks an object's id or time gives no object, and
-   * no error.
+   * Returns the objects that an event is about, each with a different key. The normalizer adds the
+   * accounts and the repository. If the payload lacks an object's id or time, that object is left
+   * out without an error.
    */
   default List<ModelObject> objects(ParsedEvent event) {
     return List.of();

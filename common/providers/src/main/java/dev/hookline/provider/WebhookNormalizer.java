@@ -23,7 +23,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Normalizes the records of every provider. Reads each body once. */
+/**
+ * Converts a record from any provider into a {@link NormalizedEvent} with its objects. All the
+ * fields that the provider needs are read from the body together.
+ */
 public final class WebhookNormalizer implements Normalizer {
   private static final long serialVersionUID = 1L;
 
@@ -84,8 +87,8 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Returns the time that {@link #normalize} finds in a record's payload, without making its
-   * objects. Never throws, because a record that cannot be read becomes a reject in the job.
+   * Returns the time that {@link #normalize} would find in a record's payload, without building its
+   * objects. It never throws, because an unreadable record is rejected later by the job.
    *
    * @return empty if the payload has no time or cannot be read
    */
@@ -105,7 +108,10 @@ public final class WebhookNormalizer implements Normalizer {
     }
   }
 
-  /** The gateway has resolved all that is known about a custom source's event. */
+  /**
+   * Normalizes a custom source's record. The gateway has already extracted the id, the type and the
+   * time, so the body is only checked for being well-formed.
+   */
   private NormalizeResult normalizeCustom(WebhookRecord record, Receipt receipt) {
     Payload payload;
     try {
@@ -140,9 +146,10 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Reads the fields from the payload as it will be stored, so that a rebuild makes the same
-   * objects. The parser accepts some invalid UTF-8, such as overlong forms, which is stored as
-   * U+FFFD.
+   * Reads the fields from the payload in the form in which it will be stored, so that
+   * {@code hookline rebuild} later produces the same objects. The stored form can differ from the
+   * received one, because the parser accepts some invalid UTF-8, such as overlong encodings, which
+   * is stored as U+FFFD.
    *
    * @param stored null if the payload is too large to store
    */
@@ -155,9 +162,10 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Rejects an event whose main object has the wrong type. A missing or null object is valid, and
-   * gives a row without counts. A string, number or array means that the body does not match its
-   * event type, and a row would hide that.
+   * Rejects an event whose main object, such as {@code pull_request}, has the wrong JSON type. A
+   * string, number or array there means that the body does not match its event type, and storing a
+   * row would hide that. A missing or null object is valid, and results in a row that counts for no
+   * metric.
    */
   private static Optional<Unreadable> validateMainObject(
       String eventType, String path, Fields fields) {

@@ -11,10 +11,11 @@ import org.apache.flink.streaming.api.operators.InternalTimerService;
 import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
 
 /**
- * Runs a keyed function, and fills its state first unless a checkpoint was restored.
+ * Runs a keyed function. If the job starts without a checkpoint, the operator first fills the
+ * function's state from the events that are already stored.
  *
- * <p>All subtasks read the same events, because the job inserts none before its first checkpoint.
- * That checkpoint starts only when every subtask has filled its state.
+ * <p>All subtasks see the same stored events, because the job inserts no events before its first
+ * checkpoint, and that checkpoint cannot start until every subtask has filled its state.
  */
 public class BootstrapOperator<K, I, O, F extends KeyedProcessFunction<K, I, O> & Bootstrappable<K>>
     extends KeyedProcessOperator<K, I, O> {

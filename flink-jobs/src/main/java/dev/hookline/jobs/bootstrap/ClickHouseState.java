@@ -20,7 +20,7 @@ import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.SerializableSupplier;
 import org.apache.flink.util.function.ThrowingConsumer;
 
-/** Reads the job's state from {@code normalized_events}. A failed query fails the task. */
+/** Derives the job's state from {@code normalized_events}. If a query fails, the task fails. */
 public final class ClickHouseState implements StoredState {
   private static final long serialVersionUID = 1L;
 
@@ -112,7 +112,7 @@ public final class ClickHouseState implements StoredState {
   private void query(
       String sql, Map<String, Object> parameters, ThrowingConsumer<GenericRecord, Exception> action)
       throws Exception {
-    // With wait_end_of_query a failure has an error status, instead of a truncated result.
+    // With wait_end_of_query, a failed query returns an error status instead of a truncated result.
     QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");
     try (Client client =
             new Client.Builder()
@@ -132,8 +132,8 @@ public final class ClickHouseState implements StoredState {
         action.accept(row);
         received++;
       }
-      // The server buffers the result on disk. If that disk is full, rows are missing without an
-      // error.
+      // The server buffers the result on disk, and if that disk is full, it omits rows without
+      // reporting an error. So compare the number of rows with the server's own count.
       if (received < rows.getResultRows()) {
         throw new IOException(
             "ClickHouse at %s sent an incomplete result (%s of %s rows); check that its disk is not full"

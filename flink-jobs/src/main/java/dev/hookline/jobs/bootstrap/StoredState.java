@@ -8,8 +8,8 @@ import org.apache.flink.util.function.ThrowingConsumer;
 
 /**
  * The job's state, derived from the events that are already stored. A job that starts without a
- * checkpoint loads it. The job then drops duplicates of stored events and continues their hourly
- * totals, even if Kafka has deleted these events.
+ * checkpoint loads it, so that it still drops duplicates of those events and continues their hourly
+ * totals, even if Kafka has already deleted them.
  */
 public interface StoredState extends Serializable {
   /** No state, for a job that does not write to ClickHouse. */
@@ -25,10 +25,13 @@ public interface StoredState extends Serializable {
         public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) {}
       };
 
-  /** Visits the identity and first delivery of each stored event that may still get a duplicate. */
+  /**
+   * Visits the identity and first delivery of each stored event for which a duplicate may still
+   * arrive.
+   */
   void forEachFirstDelivery(BiConsumerWithException<String, FirstDelivery, Exception> action)
       throws Exception;
 
-  /** Visits the totals of each hour that may still get an event. */
+  /** Visits the totals of each hour for which an event may still arrive. */
   void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception;
 }

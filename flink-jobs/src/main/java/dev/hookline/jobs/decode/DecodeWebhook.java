@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes and normalizes records, and encodes their rows. An invalid record goes to the side output
- * unchanged, and never fails the job. Such a record never reaches the deduplication state, so it
- * can be replayed later.
+ * Decodes and normalizes each Kafka record, and encodes the resulting rows. An invalid record does
+ * not fail the job, but is sent unchanged to the side output for rejects. Because it never reaches
+ * the deduplication state, it can be replayed later without being dropped as a duplicate.
  */
 public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEvent> {
   private static final long serialVersionUID = 1L;
@@ -98,7 +98,8 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEve
     } catch (RuntimeException | StackOverflowError e) {
       // This is a bug in the normalizer, but one record must not stop the job.
       LOG.warn("the normalizer failed for {} at {}", record.identity(), kafkaRecord.origin(), e);
-      // The message may quote the payload, and the analyst can read the detail.
+      // Leave out the exception's message, because it may quote the payload, and the analyst user
+      // can read a reject's detail.
       return new Invalid(
           RejectReason.UNREADABLE_PAYLOAD,
           "the normalizer failed with " + e.getClass().getName() + "; see the job's log");

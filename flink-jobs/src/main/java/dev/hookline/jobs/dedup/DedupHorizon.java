@@ -9,12 +9,14 @@ import org.apache.flink.util.function.SerializableSupplier;
 /**
  * How long duplicates are detected, and the state TTL that this requires.
  *
- * <p>A duplicate is dropped if it was received within the horizon H after the first delivery. Kafka
- * deletes a record at most one retention plus one segment after it was received. The first delivery
- * is read no earlier than it was received. So the two are read at most H + retention + segment
- * apart, and state with that TTL still exists when the duplicate is read.
+ * <p>A duplicate must be dropped if it was received within the horizon after the first delivery.
+ * The TTL has to be longer than the horizon, because it runs in processing time and the job may
+ * read the duplicate late. Kafka keeps a record for at most the retention plus one segment, and the
+ * first delivery cannot be read before it was received. The job therefore reads the two at most
+ * horizon + retention + segment apart, and state with that TTL still exists when the duplicate is
+ * read.
  *
- * @param horizon H
+ * @param horizon how long after the first delivery a duplicate is detected
  * @param stateTtl the minimum time that the state is kept after it was written, in processing time
  */
 public record DedupHorizon(Duration horizon, Duration stateTtl) implements Serializable {
@@ -31,8 +33,10 @@ public record DedupHorizon(Duration horizon, Duration stateTtl) implements Seria
   }
 
   /**
-   * Returns the state TTL for a task, which asks at its start. A stopped broker deletes nothing, so
-   * after a long stop the TTL must cover older records. Flink applies it to restored state too.
+   * Returns a supplier of the state TTL, which each task calls when it starts. A stopped broker
+   * deletes nothing, so after a long outage the topic can hold records that are older than its
+   * retention, and the TTL is extended to cover them. Flink applies the new TTL to restored state
+   * too.
    */
   public SerializableSupplier<Duration> stateTtlFor(
       TopicInspector.Factory topic, String topicName) {

@@ -31,31 +31,34 @@ import org.apache.flink.util.OutputTag;
 import org.apache.flink.util.function.SerializableSupplier;
 
 /**
- * Emits the first delivery of each identity, in topic order, and drops duplicates. Duplicates have
- * the same key, so they are in one partition and have the same order in every replay.
+ * Emits the first delivery of each identity, in topic order, and drops its duplicates. All
+ * deliveries of an event have the same Kafka key, so they are in the same partition, and the same
+ * one comes first in every replay.
  *
- * <p>A duplicate received within the horizon always finds the state ({@link DedupHorizon}). A later
- * duplicate is also dropped while the state exists. If the state has expired, the duplicate becomes
- * a second row with the same key and a lower version. Query results do not change: FINAL keeps the
- * first row. No window changes either, because a window closes before the horizon ends, so the
- * duplicate is late.
+ * <p>A duplicate that was received within the horizon is always detected; see {@link DedupHorizon}.
+ * A later one is dropped too, as long as the state still exists. Once the state has expired, the
+ * duplicate becomes a second row with the same key and a lower version. This does not change query
+ * results, because FINAL keeps the first row. Nor does it change an hourly window, because windows
+ * close before the horizon ends, so the duplicate counts as late.
  *
- * <p>A different body with the same identity from the same hook is a conflict. The first delivery
- * counts, and the later delivery is rejected. A different body from another hook is only a
- * duplicate, because a form hook and a JSON hook send different bytes for one event. It is also
- * only a duplicate if the record says that its sender's retries differ.
+ * <p>If the same webhook sends a different body under the same identity, that is a conflict: the
+ * first delivery counts, and the later one is rejected. In two cases a different body is an
+ * ordinary duplicate: if it comes from another webhook, because a form webhook and a JSON webhook
+ * send different bytes for the same event, and if the record says that the sender changes the body
+ * when it retries.
  *
- * <p>The state TTL starts when the state is written. Duplicates do not extend it, so a sender that
- * repeats an event forever cannot keep its state alive. Expired state is never returned.
+ * <p>The state TTL starts when the first delivery is written. Duplicates do not extend it, so a
+ * sender that repeats an event forever cannot keep the state alive. Expired state is never
+ * returned.
  */
 public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent>
     implements Bootstrappable<String>, CheckpointedFunction {
   private static final long serialVersionUID = 1L;
 
-  /** Metric: dropped duplicates. It is in the checkpoint, so a restart does not change it. */
+  /** Metric: dropped duplicates. The count is checkpointed, so it survives a restart. */
   public static final String DROPPED_COUNTER = "dedup_dropped_total";
 
-  /** Metric: deliveries with a different body under an existing identity of the same hook. */
+  /** Metric: conflicts, where a webhook sent a different body under a known identity. */
   public static final String CONFLICT_COUNTER = "dedup_conflict_total";
 
   /** The name of the state in checkpoints. */

@@ -17,22 +17,26 @@ import org.apache.flink.runtime.leaderelection.LeaderElection;
 import org.apache.flink.runtime.leaderretrieval.LeaderRetrievalService;
 
 /**
- * Flink's leader election and list of checkpoints, without its stored job graph, its job results
- * and its cleanup. ADR 0017 gives the reasons.
+ * Wraps Flink's high availability services. It keeps their leader election and their list of
+ * completed checkpoints, but does not store the job graph or job results, and never cleans up. ADR
+ * 0017 explains why.
  *
- * @param evidence as in {@link GuardedRecovery}
+ * @param evidence see {@link GuardedRecovery}
  */
 @SuppressWarnings("try") // Flink declares close() with any exception
 record CheckpointOnlyHaServices(HighAvailabilityServices flink, Optional<Path> evidence)
     implements HighAvailabilityServices {
 
-  /** Stores nothing, so each leader submits the job of its own jar and settings. */
+  /** Stores no job graph, so each new leader submits the job from its own jar and settings. */
   @Override
   public ExecutionPlanStore getExecutionPlanStore() {
     return new StandaloneExecutionPlanStore();
   }
 
-  /** Starts empty for each leader, which would otherwise not repeat a failed submission. */
+  /**
+   * Starts empty for each leader, because a stored result would keep the next leader from retrying
+   * a failed submission.
+   */
   @Override
   public JobResultStore getJobResultStore() {
     return new EmbeddedJobResultStore();
@@ -43,13 +47,13 @@ record CheckpointOnlyHaServices(HighAvailabilityServices flink, Optional<Path> e
     return new GuardedRecovery(flink.getCheckpointRecoveryFactory(), evidence);
   }
 
-  /** Keeps the job's data, which Flink removes after a failed submission. */
+  /** Does nothing, because Flink would delete the job's data after a failed submission. */
   @Override
   public CompletableFuture<Void> globalCleanupAsync(JobID job, Executor executor) {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Keeps the cluster's data, which Flink removes when the job's main method fails. */
+  /** Does nothing, because Flink would delete the cluster's data if the job's main method fails. */
   @Override
   public void cleanupAllData() {}
 

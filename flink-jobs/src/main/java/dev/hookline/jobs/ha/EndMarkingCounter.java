@@ -6,12 +6,17 @@ import org.apache.flink.runtime.checkpoint.CheckpointIDCounter;
 import org.apache.flink.util.FlinkException;
 
 /**
- * Flink's checkpoint counter, which also records that the job has ended for good. Such a job must
- * not start again: a stop commits the rows of a savepoint, which is newer than any checkpoint.
+ * Wraps Flink's checkpoint id counter, and sets it to a negative value when the job reaches a
+ * globally terminal state. Such a job must not restart from its checkpoints, because ClickHouse may
+ * be ahead of them: stopping a job commits the rows of a savepoint, which is newer than any
+ * checkpoint.
  */
 record EndMarkingCounter(CheckpointIDCounter flink) implements CheckpointIDCounter {
 
-  /** Stays negative if a checkpoint that was being triggered still increments it. */
+  /**
+   * Marks an ended job. The value is so low that it stays negative if a checkpoint that was just
+   * being triggered still increments it.
+   */
   private static final int ENDED = Integer.MIN_VALUE;
 
   @Override

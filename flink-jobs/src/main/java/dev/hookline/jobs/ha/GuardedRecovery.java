@@ -16,10 +16,11 @@ import org.apache.flink.runtime.util.ZooKeeperUtils;
 import org.apache.flink.util.FlinkException;
 
 /**
- * Gives a new leader the job's checkpoints, or fails if it would start without the newest state.
+ * Recovers the job's checkpoints for a new leader, and fails instead if the job would otherwise
+ * start without its latest state.
  *
- * @param evidence the directory in which Flink keeps a file for each entry of the list of
- *     checkpoints. If it has one and the list is empty, the list was lost.
+ * @param evidence the directory in which Flink keeps a file for each completed checkpoint in its
+ *     list. If the directory has such a file although the list is empty, the list has been lost.
  */
 record GuardedRecovery(CheckpointRecoveryFactory flink, Optional<Path> evidence)
     implements CheckpointRecoveryFactory {

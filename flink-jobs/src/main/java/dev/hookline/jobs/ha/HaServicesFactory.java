@@ -11,8 +11,8 @@ import org.apache.flink.runtime.highavailability.HighAvailabilityServicesUtils;
 import org.apache.flink.util.FatalExitExceptionHandler;
 
 /**
- * The JobManager's {@code high-availability.type}, which start-jobmanager sets. It wraps Flink's
- * services for ZooKeeper if a quorum is configured, and otherwise those for Kubernetes.
+ * The factory that the start-jobmanager script sets as {@code high-availability.type}. It wraps
+ * Flink's ZooKeeper services if a quorum is configured, and its Kubernetes services otherwise.
  */
 public final class HaServicesFactory implements HighAvailabilityServicesFactory {
 
@@ -29,7 +29,8 @@ public final class HaServicesFactory implements HighAvailabilityServicesFactory 
             error ->
                 FatalExitExceptionHandler.INSTANCE.uncaughtException(
                     Thread.currentThread(), error));
-    // On Kubernetes, deleting the list is how an operator asks for a start without state.
+    // On Kubernetes, an empty list of checkpoints is not treated as lost, because an administrator
+    // deletes the list on purpose to start the job without state.
     Optional<Path> evidence =
         isZooKeeper
             ? Optional.of(HighAvailabilityServicesUtils.getClusterHighAvailableStoragePath(wrapped))

@@ -7,7 +7,7 @@ import org.apache.flink.runtime.checkpoint.CompletedCheckpoint;
 import org.apache.flink.runtime.checkpoint.CompletedCheckpointStore;
 import org.apache.flink.runtime.state.SharedStateRegistry;
 
-/** Flink's list of completed checkpoints, which the end of the job does not empty. */
+/** Wraps Flink's store of completed checkpoints, so that they are kept when the job ends. */
 record KeptCheckpoints(CompletedCheckpointStore flink) implements CompletedCheckpointStore {
 
   @Override

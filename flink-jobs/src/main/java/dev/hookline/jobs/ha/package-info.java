@@ -1,4 +1,7 @@
-/** Runs in the JobManager, beside the job: high availability that keeps only the checkpoints. */
+/**
+ * High availability services that store only the leader and the checkpoints. This code runs in the
+ * JobManager, and is not part of the job graph.
+ */
 @NullMarked
 package dev.hookline.jobs.ha;
 

@@ -38,8 +38,9 @@ public record Contribution(
       long offset) {}
 
   /**
-   * Returns whether the windows count an event: it adds to a person's metric and is not late. This
-   * depends only on the record. The reading view adds late events from {@code normalized_events}.
+   * Returns whether the hourly windows count an event, which they do if it contributes to a
+   * person's metric and is not late. The answer depends only on the record. Late events are not
+   * lost: the view over the hourly table adds them from {@code normalized_events} at query time.
    */
   public static boolean isWindowed(NormalizedEvent event) {
     return !event.time().late()

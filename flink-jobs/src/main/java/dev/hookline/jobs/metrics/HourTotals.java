@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The totals of one person in one hour. Checkpoints name this class, its components and the
- * constants of {@link Metric}, so do not rename or move them.
+ * The totals of one person in one hour. Do not rename or move this class, its components or the
+ * constants of {@link Metric}, because checkpoints refer to them by name.
  *
  * @param events the number of events
  * @param sums by metric; absent if no event contributed to it

@@ -27,17 +27,18 @@ import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Aggregates hourly activity per person; keyed by (org, source, person).
+ * Aggregates each person's activity in hourly windows, keyed by (org, source, person).
  *
- * <p>If an hour has changed, its full totals are emitted at the next multiple of the fire interval,
- * in processing time. A pending change is also emitted before the hour's state is removed.
- * Processing time decides only when a row is emitted, never its contents. The row's version is the
- * number of events, so the complete row wins over any that was written before a crash.
+ * <p>When an hour's totals change, the complete totals are emitted at the next multiple of the fire
+ * interval in processing time, or earlier if the hour's state is about to be removed. Processing
+ * time only decides when a row is emitted, never what it contains. A row's version is its number of
+ * events, so the final row replaces any partial row, including one that was written before a crash.
  *
- * <p>An hour's state is removed when the watermark shows that no unread record can belong to it: at
- * its end + lateness + the maximum record age. If a record still arrives for a removed hour, it is
- * rejected and the hour's row does not change. Flink's window operator would drop it silently. The
- * last removed hour is kept in state, because a restart loses the watermark.
+ * <p>An hour's state is removed once the watermark shows that no unread record can belong to it,
+ * which is at the end of the hour + the allowed lateness + the maximum record age. A record that
+ * still arrives for a removed hour becomes a reject and leaves the hour's row unchanged, whereas
+ * Flink's window operator would drop it silently. The last removed hour is kept in state, because
+ * the watermark does not survive a restart.
  */
 public final class HourlyMetrics
     extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour>
@@ -90,8 +91,8 @@ public final class HourlyMetrics
   }
 
   /**
-   * Loads the stored totals. Each hour is emitted again, because the previous job may have ended
-   * before it wrote the hour's last change.
+   * Loads the totals of the stored events. Every hour is emitted again, because the previous job
+   * may have ended before it wrote that hour's last change.
    */
   @Override
   public void bootstrap(
@@ -132,7 +133,9 @@ public final class HourlyMetrics
     }
   }
 
-  /** Returns the first firing after a processing time, both in epoch millis. */
+  /**
+   * Returns the next time after {@code now} at which changed hours are emitted, in epoch millis.
+   */
   long nextFiring(long now) {
     return (now / fireIntervalMillis + 1) * fireIntervalMillis;
   }

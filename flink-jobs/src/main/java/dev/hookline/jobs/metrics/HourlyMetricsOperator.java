@@ -10,18 +10,22 @@ import org.apache.flink.runtime.state.VoidNamespace;
 import org.apache.flink.streaming.api.operators.InternalTimerService;
 
 /**
- * Runs {@link HourlyMetrics}, and fires the timers that a wrong clock has put into the future.
+ * Runs {@link HourlyMetrics}, and fires timers that were set too far in the future because of a
+ * wrong clock.
  *
- * <p>A timer that was registered while the TaskManager's clock was ahead is part of the checkpoint.
- * Once the clock is corrected, or the task runs on another host, the changed hours of that person
- * would wait until the wrong time has come.
+ * <p>A timer that was registered while the TaskManager's clock was ahead is saved in the
+ * checkpoint. After the clock has been corrected, or the task has moved to another host, that
+ * person's changed hours would otherwise not be emitted until the clock reaches the timer's time.
  */
 public final class HourlyMetricsOperator
     extends BootstrapOperator<
         Tuple3<String, String, String>, Contribution, PersonHour, HourlyMetrics> {
   private static final long serialVersionUID = 1L;
 
-  /** A check reads one timer for each person whose hours have changed since the last firing. */
+  /**
+   * How often the timers are checked. A check reads one timer for each person whose hours have
+   * changed since they were last emitted.
+   */
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
   private record Timer(Object key, long time) {}
@@ -34,7 +38,8 @@ public final class HourlyMetricsOperator
   @Override
   public void open() throws Exception {
     super.open();
-    // The delay is measured by a monotonic clock. The task cancels the schedule when it ends.
+    // A fixed delay uses a monotonic clock, so it is not affected by a wrong wall clock. The task
+    // cancels the schedule when it ends.
     var unused =
         getProcessingTimeService()
             .scheduleWithFixedDelay(time -> fireFutureTimers(), 0, CHECK_INTERVAL.toMillis());

@@ -8,7 +8,9 @@ package dev.hookline.jobs.metrics;
  */
 public record PersonHour(String org, String source, String personId, long hour, HourTotals totals) {
 
-  /** Always 0. Higher epochs are reserved for rows that must replace those of the job. */
+  /**
+   * The job always writes epoch 0. Higher epochs are reserved for rows that must replace the job's.
+   */
   private static final long EPOCH = 0;
 
   private static final int EVENT_BITS = 48;

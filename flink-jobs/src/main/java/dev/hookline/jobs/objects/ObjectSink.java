@@ -26,20 +26,23 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
 
 /**
  * Passes each object of an event to the at-least-once sink of its table. All objects are inserted
- * before the checkpoint completes, and so before their event is committed.
+ * before the checkpoint completes, and therefore before their event is committed.
  *
- * <p>One operator serves all tables. A table's writer is created for its first object, so an idle
- * table costs nothing. A checkpoint flushes several tables at a time.
+ * <p>One operator serves all tables. A table's writer is created when its first object arrives, so
+ * an unused table costs nothing. At a checkpoint, several tables are flushed in parallel.
  *
- * @param tables a sink without state or committer for each object table, by the table's name
- * @param watched the sinks whose inexact views this sink reports to {@code hookline status}, in the
- *     gauge {@code inexactViews}. The writer of a table cannot, because an idle table has none.
+ * @param tables the sink of each object table, by table name; these sinks must have neither state
+ *     nor a committer
+ * @param watched the sinks whose materialized views are checked periodically. Views that could
+ *     count a block twice or miss it are listed in the {@code inexactViews} gauge, which
+ *     {@code hookline status} reads. The check runs here because an unused table has no writer that
+ *     could run it.
  */
 public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?>> watched)
     implements Sink<EncodedEvent> {
   private static final int MAX_PARALLEL_FLUSHES = 4;
 
-  /** Flink drops a gauge of more than 64 KB. */
+  /** Limits the size of the gauge, because Flink drops a gauge value of more than 64 KB. */
   private static final int MAX_REPORTED_VIEWS = 20;
 
   @Override

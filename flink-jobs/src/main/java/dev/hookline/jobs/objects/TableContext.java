@@ -17,7 +17,10 @@ import org.apache.flink.runtime.metrics.MetricNames;
 import org.apache.flink.runtime.metrics.groups.ProxyMetricGroup;
 import org.apache.flink.util.UserCodeClassLoader;
 
-/** An operator's context for the writer of one table. Its metrics have the label {@code table}. */
+/**
+ * Wraps the operator's context for the writer of one table, and adds a {@code table} label to that
+ * writer's metrics.
+ */
 final class TableContext implements WriterInitContext {
   private final WriterInitContext operator;
   private final Metrics metrics;

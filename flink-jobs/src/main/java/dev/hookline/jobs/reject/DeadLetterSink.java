@@ -47,7 +47,7 @@ public final class DeadLetterSink {
     Properties producer = new Properties();
     producer.putAll(kafka.clientProperties().properties());
     producer.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
-    // Idempotence can lose records after a cluster is replaced (ADR 0002).
+    // The idempotent producer can lose records after the Kafka cluster is replaced (ADR 0002).
     producer.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
     producer.put(ProducerConfig.ACKS_CONFIG, "all");
     producer.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
@@ -59,8 +59,9 @@ public final class DeadLetterSink {
   }
 
   /**
-   * Skips a dead letter that is too large; its reject still gets a row in {@code rejected_events}.
-   * The connector's sink would fail the job at that record, after every restart.
+   * Writes dead letters, and skips any that is too large for Kafka. The reject still gets its row
+   * in {@code rejected_events}. The connector's own sink is not used, because it would fail the job
+   * on that record again after every restart.
    */
   private static final class Writer implements SinkWriter<Reject> {
     private final String prefix;
@@ -79,7 +80,8 @@ public final class DeadLetterSink {
     public void write(Reject reject, Context context) throws IOException, InterruptedException {
       Future<?> result = producer.send(serialize(reject));
       unconfirmed.add(new Sent(reject.origin(), result));
-      // Without a broker, each send blocks for max.block.ms and returns a failed result.
+      // Check a result that is already done at once. If no broker is reachable, every send blocks
+      // for max.block.ms and then returns a failed result.
       if (result.isDone() || unconfirmed.size() == MAX_UNCONFIRMED) {
         flush(/* endOfInput= */ false);
       }

@@ -70,8 +70,9 @@ public record Reject(
       String contentHash) {}
 
   /**
-   * Returns the reject for a record that cannot be decoded or normalized. It has the whole record,
-   * unless that is too large for a dead letter. Kafka limits only a record's compressed size.
+   * Returns the reject for a record that cannot be decoded or normalized. It includes the whole
+   * record, unless that is too large for the dead-letter topic. This can happen because Kafka
+   * limits only the compressed size of a record.
    */
   public static Reject ofRecord(KafkaRecord record, RejectReason reason, String detail) {
     return new Reject(

@@ -9,15 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event's validated rows in RowBinary, and the values that the later operators need. It is never
- * kept in state. It must not be modified, because object reuse is enabled.
+ * An event whose rows have been validated and encoded in RowBinary, together with the values that
+ * later operators need. It is never kept in state. It must not be modified, because object reuse is
+ * enabled.
  *
  * @param identity the deduplication key: {@code org:source:eventId}
  * @param month the partition of the row, such as 202511
  * @param row the row of {@code normalized_events}
  * @param contribution null if the hourly windows do not count the event
- * @param differingBody the body as received if the row's payload has other bytes, as for a form;
- *     otherwise null
+ * @param differingBody the body as received if it differs from the payload in the row, as it does
+ *     for a form; otherwise null
  * @param bodySize the size of the body as received, in bytes
  */
 public record EncodedEvent(
@@ -39,7 +40,7 @@ public record EncodedEvent(
     writer.encodedRow(row);
   }
 
-  /** Returns the body as received; no bytes if it is too large to store. */
+  /** Returns the body as received, or an empty array if it was too large to store. */
   public byte[] body() {
     if (bodySize > Payload.MAX_STORED_BYTES) {
       return new byte[0];

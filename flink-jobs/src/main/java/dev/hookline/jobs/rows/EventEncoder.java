@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encodes the rows of an event and its objects, and so checks that they fit their columns. The
- * sinks only copy these rows, so no encoded event can fail in a sink. Not thread-safe.
+ * Encodes the rows of an event and of its objects, which also checks that every value fits its
+ * column. The sinks only copy the encoded bytes, so an invalid value is rejected here and cannot
+ * make a sink fail. Not thread-safe.
  */
 public final class EventEncoder {
   /** The maximum size of an event's row without its payload, which has a limit of its own. */
@@ -28,7 +29,9 @@ public final class EventEncoder {
   private final RowValidator<NormalizedEvent> events;
   private final Map<String, RowValidator<ModelObject>> objectsByTable = new HashMap<>();
 
-  /** A row does not fit. The message names the table, the column and the limit. */
+  /**
+   * Thrown if a row does not fit its table. The message names the table, the column and the limit.
+   */
   public static final class ColumnLimitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -53,10 +53,16 @@ public final class EventRows {
           Column.of("payload_size", "UInt64"),
           Column.of("version", "UInt64"));
 
-  /** The block size. It is large, so that a checkpoint makes few parts for ClickHouse to merge. */
+  /**
+   * The maximum block size. It is large so that each checkpoint creates few parts for ClickHouse to
+   * merge.
+   */
   public static final int MAX_BLOCK_BYTES = 64_000_000;
 
-  /** The size of the columns payload_size and version. Add a new column before the payload. */
+  /**
+   * The size of the {@code payload_size} and {@code version} columns, which follow the payload.
+   * {@link #payloadOf} relies on this, so add new columns before the payload.
+   */
   private static final int BYTES_AFTER_PAYLOAD = 2 * Long.BYTES;
 
   private EventRows() {}

@@ -8,8 +8,8 @@ import dev.hookline.sink.clickhouse.RecordMapping;
 public final class ObjectRows {
 
   /**
-   * The maximum uncompressed size of a block, and so of a row. A subtask holds at most two blocks
-   * for each table.
+   * The maximum uncompressed size of a block, which also limits the size of a row. A subtask holds
+   * at most two blocks per table.
    */
   public static final int MAX_BLOCK_BYTES = 1_000_000;
 

@@ -14,7 +14,8 @@ public final class RejectRows {
   public static final String TABLE = "rejected_events";
 
   /**
-   * The block size. It fits the largest row, in which U+FFFD has replaced every byte of the body.
+   * The maximum block size. It leaves room for the largest possible row, in which every byte of the
+   * body is invalid UTF-8 and has been replaced with the three bytes of U+FFFD.
    */
   public static final int MAX_BLOCK_BYTES = 4 * NormalizedEvent.Payload.MAX_STORED_BYTES;
 
@@ -64,8 +65,8 @@ public final class RejectRows {
   }
 
   /**
-   * Returns the value as received; a form stays encoded. Null if the value is missing or too large
-   * to store.
+   * Returns the record's value as received, without decoding a form, or null if the value is
+   * missing or too large to store.
    */
   private static String payload(Reject reject) {
     WireRecord wire = reject.wire();

@@ -7,11 +7,11 @@ import org.apache.kafka.clients.consumer.OffsetResetStrategy;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Starts each partition at the offset of its first record.
+ * Starts each partition at the offset of its first record, with offset resets disabled.
  *
- * <p>The connector's {@code earliest()} stores a marker instead of an offset and lets the consumer
- * reset. If retention has deleted the next record, the consumer then skips the gap silently. This
- * class disables the reset, so a gap is an error.
+ * <p>The connector's {@code earliest()} stores a marker instead of an offset, and relies on the
+ * consumer's automatic offset reset. If retention deleted records before the job read them, the
+ * consumer would then silently skip them. With the reset disabled, such a gap is an error.
  */
 @SuppressWarnings("deprecation") // the connector's interface uses a deprecated type of the client
 final class BeginningOffsets implements OffsetsInitializer {

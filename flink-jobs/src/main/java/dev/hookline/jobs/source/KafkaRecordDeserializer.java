@@ -22,7 +22,7 @@ final class KafkaRecordDeserializer implements KafkaRecordDeserializationSchema<
     }
     out.collect(
         new KafkaRecord(
-            Topics.WEBHOOK_EVENTS, // without the prefix: the topic's id tells topics apart
+            Topics.WEBHOOK_EVENTS, // no prefix: the topic id tells topics apart
             record.partition(),
             record.offset(),
             record.timestamp(),

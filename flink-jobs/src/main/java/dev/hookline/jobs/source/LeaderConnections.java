@@ -9,11 +9,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * Keeps a consumer connected to the leaders of all partitions of its topic.
+ * Keeps a consumer connected to the leaders of all partitions of its topic. Not thread-safe.
  *
- * <p>A consumer refreshes its metadata over a connection that it already has. If all its partitions
- * have the same leader, and that broker is cut off from the others, it would hear only from that
- * broker, and never learn of the new leader. Not thread-safe.
+ * <p>A consumer refreshes its metadata over a connection that is already open. If all its assigned
+ * partitions have the same leader, and that broker is cut off from the rest of the cluster, the
+ * consumer would only ever ask that broker, and would never learn of the new leader.
  */
 final class LeaderConnections {
 
@@ -24,7 +24,7 @@ final class LeaderConnections {
 
   LeaderConnections(KafkaPartitionSplitReader reader) {
     try {
-      // The connector has no public way to its consumer.
+      // The connector has no public accessor for its consumer.
       Method getter = KafkaPartitionSplitReader.class.getDeclaredMethod("consumer");
       getter.setAccessible(true);
       consumer = (Consumer<?, ?>) getter.invoke(reader);
@@ -33,7 +33,9 @@ final class LeaderConnections {
     }
   }
 
-  /** From time to time, sends a request to each leader. It does not wait for the responses. */
+  /**
+   * Sends a request to each leader, at most once per interval, without waiting for the responses.
+   */
   void keepOpen() {
     if (System.nanoTime() - nextNanos < 0 || consumer.assignment().isEmpty()) {
       return;

@@ -11,8 +11,8 @@ import org.apache.flink.api.common.eventtime.WatermarkOutput;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 
 /**
- * Generates watermarks from {@code received_at}, per partition. They only decide when state is
- * removed. No count depends on a watermark.
+ * Generates watermarks for each partition from {@code received_at}. The job uses them only to
+ * decide when the state of an hourly window can be removed, so no count depends on a watermark.
  */
 public final class ReceivedAtWatermarks {
   /** How far {@code received_at} may be out of order within a partition. */
@@ -27,8 +27,9 @@ public final class ReceivedAtWatermarks {
   public static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   /**
-   * No watermark is emitted for this long after a start. After a long stop, a new event would
-   * otherwise remove the hours of old events that still wait, as in the outbox.
+   * No watermark is emitted for this long after a start. After a long outage, the first new event
+   * would otherwise advance the watermark and remove hourly windows whose events are still on their
+   * way, for example in the outbox.
    */
   static final Duration STARTUP_DELAY = Duration.ofHours(1);
 
@@ -74,7 +75,8 @@ public final class ReceivedAtWatermarks {
 
     @Override
     public void onEvent(KafkaRecord record, long receivedAt, WatermarkOutput output) {
-      // A gateway whose clock is days ahead would close hours that still receive events.
+      // Ignore future times, because a gateway whose clock is days ahead would otherwise close
+      // hourly windows that are still receiving events.
       if (receivedAt <= clock.getAsLong() + MAX_CLOCK_SKEW.toMillis()) {
         bounded.onEvent(record, receivedAt, output);
       }

@@ -13,13 +13,16 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads a topic's end offsets from the leaders that each running replica names. */
+/**
+ * Reads a topic's end offsets once through each running replica, because the brokers may disagree
+ * about who leads a partition.
+ */
 final class ReplicaEnds {
 
   private ReplicaEnds() {}
 
   /**
-   * Returns the highest end of each partition.
+   * Returns the highest end offset reported for each partition.
    *
    * @throws org.apache.kafka.common.KafkaException if a broker does not answer within the timeout
    */
@@ -38,7 +41,8 @@ final class ReplicaEnds {
             .toList();
     Map<Integer, Long> ends = new HashMap<>();
     for (Node broker : brokers) {
-      // A new consumer gets the leaders for its first request from its bootstrap server.
+      // Use a new consumer for each broker, because a new consumer takes the partition leaders for
+      // its first request from its bootstrap server.
       Map<String, Object> own = new HashMap<>(settings);
       own.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, broker.host() + ":" + broker.port());
       try (Consumer<byte[], byte[]> consumer = open(own)) {

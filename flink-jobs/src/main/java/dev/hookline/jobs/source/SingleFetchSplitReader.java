@@ -20,16 +20,19 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Fetches the next records only after the previous fetch is processed.
+ * A split reader that fetches more records only after the previous fetch has been processed.
  *
- * <p>The connector would hold four fetches: one in processing, two in its queue and one that waits
- * for the queue. With maximum-size records and two tasks per TaskManager, these fill most of a
- * small heap. The consumer still prefetches, but that response waits in the socket buffer and not
- * in the heap.
+ * <p>The connector's reader would hold up to four fetches: one being processed, two in its queue,
+ * and one waiting to enter the queue. With records of the maximum size and two tasks per
+ * TaskManager, those would fill most of a small heap. The consumer still prefetches, but that
+ * response waits in the socket buffer instead of on the heap.
  */
 @SuppressWarnings("try") // the connector's close() throws Exception
 final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
-  /** How long a fetch waits for the permit. Then it returns no records and is called again. */
+  /**
+   * How long {@link #fetch} waits for the previous records to be processed. After that it returns
+   * no records, and Flink calls it again.
+   */
   private static final long PERMIT_TIMEOUT_MILLIS = 100;
 
   private final Semaphore permit = new Semaphore(1);
@@ -64,9 +67,9 @@ final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
   }
 
   /**
-   * Commits offsets, and retries once after a {@link WakeupException}. Flink wakes the fetcher
-   * before a commit. If no poll was running, the consumer throws the pending wakeup here, which
-   * would restart the job.
+   * Commits offsets, and retries once after a {@link WakeupException}. The fetcher is woken up for
+   * each commit, and if no poll was running at that moment, the consumer throws the pending wakeup
+   * here instead. Without the retry, that would restart the job.
    */
   @Override
   public void notifyCheckpointComplete(

@@ -26,25 +26,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards all records of the source, and fails the job if the topic no longer matches the job's
- * state. The state is the topic's id and each partition's next offset.
+ * Forwards the source's records, and fails the job if the topic no longer matches the job's state.
+ * The state consists of the topic's id and the next offset of each partition.
  *
  * <ul>
- *   <li>On startup it compares the state with the live topic, before the source of its task reads:
- *       Flink opens chained operators in reverse order. It fails the job if the topic was
- *       recreated, if retention has deleted the next offset, or if the next offset is beyond the
- *       end that the log's replicas confirm.
- *   <li>At every checkpoint it compares the id again, so that no completed checkpoint has a record
- *       of a topic that was recreated in between. If the broker does not respond, the job
- *       continues.
+ *   <li>On startup, the guard compares its state with the live topic. It fails the job if the topic
+ *       was recreated, if retention has deleted the next offset, or if the next offset lies beyond
+ *       the end of the log as confirmed by the replicas. The check runs before the task's source
+ *       reads anything, because Flink opens chained operators in reverse order.
+ *   <li>At every checkpoint, it compares the id again, so that a completed checkpoint contains no
+ *       records from a topic that was recreated in the meantime. If the broker does not respond,
+ *       the check is skipped and the job continues.
  * </ul>
  *
- * <p>Barriers pass through this operator, so its offsets are those of the source in the same
- * checkpoint. Each subtask restores all partitions (union state) and writes all offsets that it
- * knows. The highest offset of a partition is the correct one.
+ * <p>Checkpoint barriers pass through this operator, so its offsets match the source's offsets in
+ * the same checkpoint. They are kept in union state: every subtask restores the offsets of all
+ * partitions and writes back all that it knows, so the highest offset of a partition is the current
+ * one.
  *
- * <p>This is an operator and not a process function, because a collector would hold the last record
- * until the next one arrives. An operator can also clear the source's reference to the record.
+ * <p>This is an operator rather than a process function in order to save memory. A process
+ * function's collector would keep the last record until the next one arrives, and only an operator
+ * can clear the source's reference to the record.
  */
 public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     implements OneInputStreamOperator<KafkaRecord, KafkaRecord> {
@@ -149,8 +151,9 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     KafkaRecord record = element.getValue();
     nextOffsets.put(record.partition(), record.offset() + 1);
     output.collect(element.replace(record.inTopic(topicId)));
-    // The source holds this object until the partition's next record, which could fill a small
-    // heap with large records. All chained operators have processed the record by now.
+    // The source keeps this object until the partition's next record arrives, so large records
+    // could fill a small heap. Clearing it is safe, because all chained operators have processed
+    // the record by now.
     element.replace(null);
   }
 

@@ -15,9 +15,9 @@ public interface TopicInspector extends AutoCloseable {
   TopicState describeId(Duration timeout);
 
   /**
-   * Like {@link #describe}, but asks through every running replica, and returns the highest ends. A
-   * leader that is cut off from the other brokers reports old ends. Returns {@link Unknown} unless
-   * all answer, each within the timeout.
+   * Like {@link #describe}, but asks every running replica and returns the highest end offsets,
+   * because a leader that is cut off from the other brokers reports stale ones. Returns
+   * {@link Unknown} unless each of them answers within the timeout.
    */
   TopicState describeThroughReplicas(Duration timeout);
 

@@ -33,12 +33,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads the topic with Flink's Kafka source and readers whose memory is bounded.
+ * Reads the topic with Flink's Kafka source, but with readers whose memory use is bounded.
  *
- * <p>Kafka's fetch limits are soft: a single larger batch is still returned, alone. They apply to
- * compressed batches, and lz4 compresses a body of one repeated letter 250 to 1. So the limits are
- * small enough that a fetch decompresses to about one maximum-size body. {@link
- * SingleFetchSplitReader} keeps only one fetch in the heap.
+ * <p>Kafka's fetch limits are soft, because a single batch that exceeds them is still returned.
+ * They also apply to the compressed size, and lz4 compresses a body that repeats one letter by a
+ * factor of 250. The limits are therefore set so low that even such a fetch decompresses to about
+ * one body of the maximum size. {@link SingleFetchSplitReader} ensures that only one fetch is on
+ * the heap at a time.
  */
 public final class WebhookSource
     implements Source<KafkaRecord, KafkaPartitionSplit, KafkaSourceEnumState>,
@@ -92,7 +93,8 @@ public final class WebhookSource
             .setDeserializer(new KafkaRecordDeserializer())
             .setProperties(consumer)
             .build();
-    // The connector's builder sets these for its own readers.
+    // The connector's builder sets these properties for its own readers. Ours are created in
+    // createReader, so they must be set here too.
     set(consumer, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     set(consumer, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
     String bytesDeserializer = ByteArrayDeserializer.class.getName();
@@ -123,8 +125,8 @@ public final class WebhookSource
         new KafkaSourceFetcherManager(
             queue, () -> new SingleFetchSplitReader(consumer, context, metrics), finished -> {}) {
           /**
-           * Commits and wakes the fetcher. Otherwise the commit would wait for the running poll,
-           * which takes 10 s on an idle topic.
+           * Commits the offsets and wakes the fetcher. Otherwise the commit would have to wait for
+           * the current poll, which takes 10 s on an idle topic.
            */
           @Override
           public void commitOffsets(

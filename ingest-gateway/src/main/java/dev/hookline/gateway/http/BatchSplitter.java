@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Finds the elements of a batch, without copying them. The parser's limit bounds the recursion. */
+/**
+ * Finds the elements of a batch in a request body, without copying them. The methods recurse into
+ * nested values, which is safe because the JSON parser limits the nesting depth.
+ */
 final class BatchSplitter {
 
   static final int MAX_ELEMENTS = 10_000;
@@ -29,7 +32,7 @@ final class BatchSplitter {
   private final JsonParser parser;
   private final List<Slice> elements = new ArrayList<>();
 
-  /** The place of an element in the body. The end is exclusive. */
+  /** The byte range of an element in the body. The end is exclusive. */
   record Slice(int start, int end) {
 
     /** Copies the element. A payload must be an object, so any other value is wrapped in one. */
@@ -50,7 +53,8 @@ final class BatchSplitter {
 
   /** Validates the whole body, and returns the elements at the path {@code each}. */
   static List<Slice> split(byte[] body, String each) throws RefusedDeliveryException {
-    // Windows tools start a file with a byte order mark. Spaces in its place keep all positions.
+    // Windows tools may start a file with a byte order mark. Overwrite it with spaces instead of
+    // removing it, so that the byte offsets stay the same.
     if (Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length)) {
       Arrays.fill(body, 0, BOM.length, (byte) ' ');
     }
@@ -61,7 +65,11 @@ final class BatchSplitter {
     }
   }
 
-  /** A number outside of brackets is refused: it could be a part of the signed timestamp. */
+  /**
+   * Reads a body that is either one JSON array or a sequence of JSON objects. A bare number at the
+   * top level is refused, because its digits could have been moved there from the timestamp that is
+   * signed together with the body.
+   */
   private List<Slice> readBody() throws IOException, RefusedDeliveryException {
     try {
       JsonToken first = parser.nextToken();
@@ -79,13 +87,13 @@ final class BatchSplitter {
       }
       return elements;
     } catch (StreamConstraintsException e) {
-      throw malformed(e.getOriginalMessage()); // only sizes; other messages quote the body
+      throw malformed(e.getOriginalMessage()); // safe to show: it only has sizes
     } catch (JsonProcessingException e) {
       throw malformed("not well-formed JSON");
     }
   }
 
-  /** A value at the top that lacks the path is an element itself. */
+  /** Reads a top-level value. If it does not contain the path, the whole value is one element. */
   private void readTopLevel() throws IOException, RefusedDeliveryException {
     int start = tokenStart();
     if (parser.hasToken(JsonToken.START_ARRAY)) {
@@ -97,7 +105,10 @@ final class BatchSplitter {
     }
   }
 
-  /** Reads a value that {@code depth} names have led to. Returns whether it has the whole path. */
+  /**
+   * Adds the elements in the current value, which was reached by following the first {@code depth}
+   * names of the path. Returns whether the rest of the path exists in that value.
+   */
   private boolean follow(int depth) throws IOException, RefusedDeliveryException {
     boolean found = depth == path.size();
     if (parser.hasToken(JsonToken.START_ARRAY)) {
@@ -137,7 +148,10 @@ final class BatchSplitter {
     elements.add(new Slice(start, end));
   }
 
-  /** Searches the bytes, because the parser would allocate the whole string. */
+  /**
+   * Finds the end of the current string by scanning the bytes, because asking the parser would
+   * allocate the whole string.
+   */
   private int stringEnd() {
     int end = tokenStart() + 1;
     while (end < body.length && body[end] != '"') {

@@ -18,19 +18,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Passes the elements of all batches through one sliding window, so that the publisher's queue
- * keeps room for single deliveries. The organisations take turns, and so do the batches of one
- * organisation, so a small batch waits neither for a large one nor for many of another sender.
- * Thread-safe.
+ * Limits how many batch elements are being published at a time, across all batches, so that the
+ * publisher's queue always has room for single events. Thread-safe.
+ *
+ * <p>Elements are scheduled round-robin, first among organisations and then among the batches of
+ * one organisation. A small batch therefore does not have to wait until a large batch, or another
+ * organisation's many batches, have finished.
  */
 final class BatchWindow {
 
   /**
-   * The maximum number of elements that are being stored. Fewer would not fill Kafka's requests.
+   * The maximum number of elements in flight. A smaller window would not fill the producer's
+   * requests to Kafka.
    */
   static final int SIZE = 2_000;
 
-  /** How many elements a batch starts in one turn. */
+  /** How many elements a batch may start publishing before the next batch gets its turn. */
   private static final int TURN = 100;
 
   private static final PublishOutcome NOT_STARTED =
@@ -38,10 +41,13 @@ final class BatchWindow {
 
   private final Semaphore slots = new Semaphore(SIZE);
 
-  /** The unfinished batches of each organisation. Only the thread of {@link #turns} uses it. */
+  /** The unfinished batches by organisation. Accessed only from the {@link #turns} thread. */
   private final Map<String, Queue<Batch>> waiting = new HashMap<>();
 
-  /** The queue holds at most one task for each batch. The thread ends when it is idle. */
+  /**
+   * Runs the turns on a single thread, which ends when it is idle. The queue needs no bound,
+   * because it holds at most one task per batch.
+   */
   private final Executor turns =
       new ThreadPoolExecutor(
           0,
@@ -52,10 +58,11 @@ final class BatchWindow {
           task -> GatewayServer.daemon(task, "batch-window"));
 
   /**
-   * Publishes the records, and stops after a failure or at the deadline.
+   * Publishes the records of a batch, and stops early after a failure or at the deadline.
    *
    * @param publish publishes one record without blocking
-   * @return completes when no record is in use any more; with a success only if all are stored
+   * @return a future that completes once the publisher no longer references any of the records; the
+   *     outcome is a success only if all of them are stored
    */
   CompletableFuture<PublishOutcome> publish(
       String org,
@@ -108,7 +115,10 @@ final class BatchWindow {
       this.deadline = deadline;
     }
 
-    /** Returns false after the last record, a failure or the deadline. */
+    /**
+     * Starts publishing the next few records. Returns false if the batch needs no further turn,
+     * because all records are started, one has failed, or the deadline has passed.
+     */
     boolean startSome() {
       int count = Math.min(TURN, records.size() - next);
       if (count == 0 || failure.isPresent() || !awaitSlots(count)) {

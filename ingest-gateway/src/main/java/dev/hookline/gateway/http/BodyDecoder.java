@@ -25,12 +25,15 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** Decodes the verified body of a custom source: inflates gzip, and turns a flat form into JSON. */
+/**
+ * Decodes the body of a custom source's delivery after it has been authenticated: decompresses
+ * gzip, and converts a form with plain fields to JSON.
+ */
 final class BodyDecoder {
 
   private static final int MAX_FORM_BYTES = 1024 * 1024;
 
-  /** A form of many short fields needs this many times its size in memory. */
+  /** Converting a form with many short fields needs this many times its size in memory. */
   private static final long FORM_MEMORY_FACTOR = 40;
 
   private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\\s\";]+)");
@@ -57,7 +60,8 @@ final class BodyDecoder {
   }
 
   /**
-   * Returns JSON for all but a form. With a token, the body decides too: curl calls JSON a form.
+   * Returns whether the body is JSON or a form. If the source authenticates with a token, the body
+   * must also look like a form, because curl labels JSON as a form by default.
    */
   static ContentType contentType(CustomProvider provider, Delivery delivery) {
     if (provider.description().each().isPresent()
@@ -71,7 +75,10 @@ final class BodyDecoder {
         .orElse(ContentType.JSON);
   }
 
-  /** Inflates twice. The first pass only counts, so a body above the limit takes no memory. */
+  /**
+   * Decompresses the body in two passes. The first only counts the bytes, so that a body above the
+   * size limit is refused before any memory is allocated for it.
+   */
   private static byte[] inflate(byte[] body, Permit permit) throws RefusedDeliveryException {
     try (GzipBody counted = new GzipBody(body);
         InputStream in = new GzipBody(body)) {
@@ -84,7 +91,7 @@ final class BodyDecoder {
       byte[] inflated = new byte[(int) size];
       in.readNBytes(inflated, 0, inflated.length);
       return inflated;
-    } catch (IOException | StackOverflowError e) { // the JDK recurses for each empty member
+    } catch (IOException | StackOverflowError e) { // the JDK recurses per empty gzip member
       throw new RefusedDeliveryException(
           Problem.MALFORMED_BODY,
           "the body is not valid gzip from its first byte to its last; check the header"
@@ -93,8 +100,8 @@ final class BodyDecoder {
   }
 
   /**
-   * Reads a form as UTF-8 if it is valid UTF-8, because some clients declare ISO-8859-1 for any
-   * body. Reads any other form in its declared charset.
+   * Converts a form to JSON. A form that is valid UTF-8 is read as UTF-8, because some clients
+   * declare ISO-8859-1 regardless of the content. Any other form is read in its declared charset.
    */
   private static byte[] formToJson(Delivery form, Permit permit) throws RefusedDeliveryException {
     byte[] body = form.body();
@@ -106,7 +113,8 @@ final class BodyDecoder {
       if (decodeExactly(JsonBody.percentDecode(body, 0, body.length), UTF_8).isPresent()) {
         return readFields(body, UTF_8).toString().getBytes(UTF_8);
       }
-      // The line feed keeps the hash apart from that of a form with the same text in UTF-8.
+      // Append a line feed, so that the content hash differs from that of a UTF-8 form with the
+      // same text.
       return (readFields(body, declaredCharset(form)) + "\n").getBytes(UTF_8);
     } catch (MalformedBodyException e) {
       throw new RefusedDeliveryException(Problem.MALFORMED_BODY, e.getMessage());
@@ -124,7 +132,7 @@ final class BodyDecoder {
     }
   }
 
-  /** The values are strings. The values of a repeated name become an array. */
+  /** Converts each field to a JSON string, or to an array of strings if its name is repeated. */
   private static ObjectNode readFields(byte[] form, Charset charset) throws MalformedBodyException {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     for (String field : new String(form, ISO_8859_1).split("&+", 0)) {
@@ -155,7 +163,10 @@ final class BodyDecoder {
                         + " such as '; charset=ISO-8859-1'"));
   }
 
-  /** Returns empty unless the text encodes to the same bytes, so no two inputs give one text. */
+  /**
+   * Decodes the bytes, or returns empty if encoding the text again would give different bytes. This
+   * ensures that two different inputs never decode to the same text.
+   */
   private static Optional<String> decodeExactly(byte[] bytes, Charset charset) {
     return Optional.of(new String(bytes, charset))
         .filter(text -> Arrays.equals(text.getBytes(charset), bytes));
@@ -175,14 +186,14 @@ final class BodyDecoder {
   }
 
   /**
-   * Finds the bytes that the JDK ignores: all from the first invalid header of a later member on.
-   * Commons Compress reports them too, but it holds a member's file name in memory, without a
-   * limit.
+   * A gzip stream that detects trailing garbage. The JDK silently ignores everything from the first
+   * invalid header after a complete member. Commons Compress would report it, but it reads a
+   * member's file name into memory without a limit.
    */
   private static final class GzipBody extends GZIPInputStream {
     private static final int TRAILER_BYTES = 8;
 
-    /** How many bytes of the body follow those that the inflater has been given. */
+    /** The number of bytes of the body that have not been passed to the inflater yet. */
     private int notYetGiven;
 
     GzipBody(byte[] body) throws IOException {

@@ -17,17 +17,17 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one request body asynchronously, so that a slow sender holds no thread. Size, memory and
- * time are limited. The size is checked while reading, because a body can be chunked or have a
- * false Content-Length. Memory is reserved as bytes arrive, before it is allocated. A newer request
- * can evict this one; see {@link InFlightLimiter}.
+ * Reads one request body asynchronously, so that a slow sender does not occupy a thread. The reader
+ * limits the body's size, memory and read time. It checks the size while reading, because a body
+ * can be chunked or have a false Content-Length, and it reserves memory as the bytes arrive, before
+ * allocating it. A newer request can evict this one; see {@link InFlightLimiter}.
  *
- * <p>After a rejection the rest of the body is read and discarded, for at most 2 s and 32 MiB. If a
- * server closes a connection with unread bytes, the connection is reset and the sender may not
+ * <p>After a rejection, the rest of the body is read and discarded, for at most 2 s and 32 MiB.
+ * Closing a connection that has unread bytes would reset it, and the sender might then never
  * receive the response.
  *
- * <p>The server calls the listener's methods one at a time, and the timer runs in its own thread.
- * This object's lock guards the state. The result is completed outside of the lock.
+ * <p>The server calls the listener's methods one at a time, but the timer runs in its own thread,
+ * so the state is guarded by this object's lock. The result is completed outside the lock.
  */
 final class BodyReader implements ReadListener {
 
@@ -107,7 +107,8 @@ final class BodyReader implements ReadListener {
   public void onDataAvailable() throws IOException {
     BodyReadResult finished = null;
     while (finished == null) {
-      // One read at a time, so that an eviction or a timeout does not wait for a long body.
+      // Hold the lock for one read at a time, so that an eviction or a timeout does not have to
+      // wait until a long body has been read.
       synchronized (this) {
         if (done || !in.isReady()) {
           return;

@@ -19,21 +19,28 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
- * Limits the memory that senders hold before a request reaches the gateway's code: the number of
- * connections, and the number of header fields of each.
+ * Limits the number of connections and the number of header fields per request, which bounds the
+ * memory that senders can occupy before a request reaches the gateway's own code.
  *
- * <p>At the limit, a new connection closes the one that has gone longest without a new request.
- * Jetty's own connection limit stops accepting instead, which would lock out valid senders.
+ * <p>At the limit, each new connection closes the connection that has gone longest without a new
+ * request. Jetty's own connection limit stops accepting instead, which would lock out legitimate
+ * senders.
  */
 final class ConnectionLimiter extends HttpConnectionFactory implements Connection.Listener {
 
-  /** Jetty limits only the bytes, and 8 KiB of tiny fields become thousands of objects. */
+  /**
+   * Jetty only limits the headers' total size, but 8 KiB of tiny fields would become thousands of
+   * objects.
+   */
   static final int MAX_HEADER_FIELDS = 100;
 
   private final int maxConnections;
   private final GatewayMetrics metrics;
 
-  /** Ordered by the start of the last request, or else by opening. */
+  /**
+   * The open connections, least recently used first. Opening a connection and starting a request
+   * both count as a use.
+   */
   private final Set<Connection> open = new LinkedHashSet<>();
 
   ConnectionLimiter(HttpConfiguration http, int maxConnections, GatewayMetrics metrics) {
@@ -43,8 +50,9 @@ final class ConnectionLimiter extends HttpConnectionFactory implements Connectio
   }
 
   /**
-   * Creates a connector for these connections. From half of the limit on, it accepts one connection
-   * a millisecond, so that a burst cannot evict a valid sender before its request is read.
+   * Creates the connector. Once half of the limit is in use, it accepts only one connection per
+   * millisecond, so that a burst of connections cannot evict a legitimate sender before its request
+   * has been read.
    */
   ServerConnector connector(Server server) {
     ServerConnector connector =

@@ -11,7 +11,10 @@ record Deadline(long endNanos) {
     return new Deadline(System.nanoTime() + timeout.toNanos());
   }
 
-  /** Returns the future's result, or the fallback at the deadline. The future itself goes on. */
+  /**
+   * Returns a future with the given future's result, or with the fallback if the deadline passes
+   * first. The given future is not cancelled.
+   */
   <T> CompletableFuture<T> limit(CompletableFuture<T> future, T fallback) {
     return future.copy().completeOnTimeout(fallback, remaining().toNanos(), TimeUnit.NANOSECONDS);
   }

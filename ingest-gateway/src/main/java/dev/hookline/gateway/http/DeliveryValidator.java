@@ -29,7 +29,7 @@ final class DeliveryValidator {
   /** While a form is decoded, it needs this many times its size in additional memory. */
   private static final long FORM_DECODING_FACTOR = 2;
 
-  /** The memory of an element's record, without its payload. */
+  /** The memory that the record of one batch element needs in addition to its payload. */
   private static final long ELEMENT_OVERHEAD_BYTES = 512;
 
   private final OrganisationRegistry organisations;
@@ -55,8 +55,8 @@ final class DeliveryValidator {
   }
 
   /**
-   * Checks that the URL is configured and that the headers of the signature are well-formed. Also
-   * verifies a custom source's token.
+   * Checks that the URL is configured and that the signature headers are well-formed. If a custom
+   * source authenticates with a token, the token is verified here too.
    */
   Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
@@ -105,7 +105,10 @@ final class DeliveryValidator {
     return organisations.maxBodyBytes(org, source);
   }
 
-  /** Returns whether a request may be a handshake that {@link #validateHeaders} would refuse. */
+  /**
+   * Returns whether the request could be an unsigned handshake, in which case its body must be read
+   * even though {@link #validateHeaders} refuses it.
+   */
   boolean mayBeHandshake(String source, String org, long contentLength) {
     return contentLength > 0
         && customProvider(org, source)
@@ -114,7 +117,8 @@ final class DeliveryValidator {
   }
 
   /**
-   * Answers such a handshake, and checks the headers of a request that has turned out to be none.
+   * Answers an unsigned handshake. If the request could have been one but is not, this applies the
+   * header checks that were skipped in order to read its body.
    */
   Optional<WebhookResponse> answerUnverifiedHandshake(Delivery delivery) {
     String org = delivery.org();
@@ -148,23 +152,23 @@ final class DeliveryValidator {
     return Optional.empty();
   }
 
-  /** Returns the secret that has signed a verified delivery. */
+  /** Returns the secret with which a verified delivery was signed. */
   Secret secret(Delivery delivery) {
     return organisations.verify(provider(delivery), delivery).orElseThrow();
   }
 
-  /** Reserves the memory for a batch's records, and counts the elements in the rate limit. */
+  /** Reserves the memory for a batch's records, and counts its elements against the rate limit. */
   void admitBatch(Delivery delivery, int elements, InFlightLimiter.Permit permit)
       throws RefusedDeliveryException {
     if (!permit.reserve(delivery.body().length + elements * ELEMENT_OVERHEAD_BYTES, elements > 1)) {
       throw new RefusedDeliveryException(WebhookResponse.busy());
     }
-    organisations.charge(delivery.org(), Math.max(0, elements - 1)); // verify has counted one
+    organisations.charge(delivery.org(), Math.max(0, elements - 1)); // verify() took one token
   }
 
   /**
-   * Checks Content-Encoding and Content-Type. If both are supported, {@link #contentType} is
-   * present.
+   * Checks that Content-Encoding and Content-Type are supported. Once this check has passed,
+   * {@link #contentType} never returns empty.
    */
   Optional<WebhookResponse> validateMediaType(Delivery delivery) {
     String encoding = delivery.headers().first("Content-Encoding").orElse("identity").strip();
@@ -216,7 +220,7 @@ final class DeliveryValidator {
     }
   }
 
-  /** Checks the time of signing, if the body holds it. */
+  /** Checks the signature's timestamp, for providers that put it in the body. */
   Optional<WebhookResponse> validateTimestamp(Delivery delivery) {
     return provider(delivery)
         .validateTimestamp(delivery, contentType(delivery).orElseThrow())

@@ -38,7 +38,7 @@ public final class GatewayMetrics {
   final RecentFailures failures;
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
 
-  // Looking a meter up in the registry would cost more than the rest of its update.
+  // Meters are cached by this key, because a lookup in the registry costs more than the update.
   private record ResponseKind(String source, int status, String outcome) {}
 
   private final Map<ResponseKind, Timer> responses = new ConcurrentHashMap<>();
@@ -67,10 +67,11 @@ public final class GatewayMetrics {
   }
 
   /**
-   * Adds the gauge of Redis. A gateway that keeps its claims in memory has none.
+   * Registers the gauge that shows whether Redis is available. It is not registered if the gateway
+   * keeps its claims in memory.
    *
-   * @param responds asks Redis; called after a failed claim, because the next delivery may be hours
-   *     away
+   * @param responds pings Redis; used after a failed claim, because otherwise the gauge would not
+   *     recover until the next delivery, which may be hours away
    */
   public void registerRedis(BooleanSupplier responds) {
     gauge(
@@ -85,7 +86,7 @@ public final class GatewayMetrics {
     gauge("in.flight.requests", "requests being handled", requests::count);
   }
 
-  /** Replaces the gauges of the secrets. */
+  /** Replaces the gauges that show when each secret last matched. */
   void registerSecrets(List<OrganisationRegistry.SecretUsage> secrets) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     for (OrganisationRegistry.SecretUsage usage : secrets) {
@@ -95,19 +96,25 @@ public final class GatewayMetrics {
     secretMatches.register(rows, true);
   }
 
-  /** Registers a gauge for each store, because readiness shows only that one of them works. */
+  /**
+   * Registers one reachability gauge each for Kafka and the outbox, because the readiness probe
+   * only shows that at least one of them works.
+   */
   public void registerStores(BooleanSupplier outbox, BooleanSupplier kafka) {
     String description = "1 if the store was reachable at the last check";
     gauge("reachable", description, oneIf(outbox), "store", "outbox");
     gauge("reachable", description, oneIf(kafka), "store", "kafka");
   }
 
-  /** Reports that a broker has just refused a record because of its timestamp. */
+  /**
+   * Registers the supplier that tells whether a broker has recently refused a record because of its
+   * timestamp.
+   */
   public void registerClockError(Supplier<Optional<String>> error) {
     clockError = error;
   }
 
-  /** Reports the state of the settings file. */
+  /** Registers the gauges that show whether the settings file is invalid or needs a restart. */
   public void registerSettings(BooleanSupplier rejected, BooleanSupplier needsRestart) {
     gauge(
         "settings.rejected",
@@ -186,7 +193,10 @@ public final class GatewayMetrics {
     return clockError.get().isPresent();
   }
 
-  /** Returns {@code failing} and {@code clock_error} for the status, each only while it applies. */
+  /**
+   * Returns the {@code failing} and {@code clock_error} fields for {@code hookline status}. Each is
+   * present only while the fault lasts.
+   */
   public ObjectNode describeFaults() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     failures.describe().ifPresent(failing -> json.set("failing", failing));

@@ -25,13 +25,19 @@ import org.eclipse.jetty.server.ServerConnector;
 /** The HTTP server for webhooks. */
 public final class GatewayServer implements AutoCloseable {
 
-  /** These threads never block, so more would only take CPU from the Kafka and Redis clients. */
+  /**
+   * The number of Jetty threads. They never block, so more threads would only take CPU time from
+   * the Kafka and Redis clients.
+   */
   private static final int THREADS = 4 + 2 * Runtime.getRuntime().availableProcessors();
 
   /** The number of threads that write responses. */
   private static final int WRITER_THREADS = 8;
 
-  /** Connections beyond those of in-flight requests: idle, sending headers, or rejected. */
+  /**
+   * How many connections are allowed in addition to those of in-flight requests, such as
+   * connections that are idle, are still sending headers, or have been rejected.
+   */
   static final int SPARE_CONNECTIONS = 1000;
 
   private final InFlightLimiter requests;
@@ -92,7 +98,8 @@ public final class GatewayServer implements AutoCloseable {
           connector.setPort(listen.getPort());
           return connector;
         });
-    // Jetty's page for a malformed request quotes the URL, which may hold a token.
+    // Suppress Jetty's error page for malformed requests, because it quotes the URL, which may
+    // contain a token.
     javalin.jetty.modifyServer(
         jetty ->
             jetty.setErrorHandler(
@@ -100,7 +107,7 @@ public final class GatewayServer implements AutoCloseable {
                   callback.succeeded();
                   return true;
                 }));
-    // Allocated for each response. The default is 32 kB.
+    // This buffer is allocated for every response, and the default is 32 kB.
     javalin.http.responseBufferSize = 512;
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
     javalin.routes.post(
@@ -160,8 +167,8 @@ public final class GatewayServer implements AutoCloseable {
 
   @Override
   public void close() {
-    // Jetty would respond to the remaining requests with its own statuses. Senders retry after a
-    // closed connection, but not after a 4xx.
+    // Close the connections first, because Jetty would answer the remaining requests with its own
+    // status codes. Senders retry after a closed connection, but not after a 4xx.
     for (Connector connector : server.jettyServer().server().getConnectors()) {
       connector.getConnectedEndPoints().forEach(EndPoint::close);
     }

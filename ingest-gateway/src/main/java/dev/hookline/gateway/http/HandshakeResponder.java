@@ -22,13 +22,16 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Answers the requests with which the sender of a custom source tests its URL. Stores nothing. */
+/**
+ * Answers handshakes, the requests with which the sender of a custom source tests the webhook URL.
+ * A handshake is never stored.
+ */
 final class HandshakeResponder {
 
   private static final String ZOOM_TOKEN = "payload.plainToken";
   private static final PathTree ZOOM_FIELDS = PathTree.of(List.of("event", ZOOM_TOKEN));
 
-  /** A stranger can send a handshake that needs no valid signature, so it must be small. */
+  /** The size limit of an unsigned handshake. It is small because anyone can send one. */
   private static final int MAX_UNVERIFIED_BYTES = 256;
 
   private static final Pattern WOOCOMMERCE_PING = Pattern.compile("webhook_id=\\d+");
@@ -37,7 +40,10 @@ final class HandshakeResponder {
 
   private HandshakeResponder() {}
 
-  /** Returns whether a body must be read although the signature's headers are missing. */
+  /**
+   * Returns whether the request could be an unsigned handshake, whose body must be read even if the
+   * signature headers are missing.
+   */
   static boolean mayBeUnverified(CustomProvider provider, long contentLength) {
     HandshakeKind kind = provider.description().handshake().orElse(null);
     return (kind == HandshakeKind.WOOCOMMERCE || kind == HandshakeKind.NOTION)
@@ -45,10 +51,12 @@ final class HandshakeResponder {
   }
 
   /**
-   * Answers the tests that cannot be verified; empty for any other body. WooCommerce does not sign
-   * its ping, and Notion's first request brings the secret of all later ones.
+   * Answers a handshake whose signature cannot be verified, or returns empty for any other body.
+   * There are two: WooCommerce does not sign its ping, and Notion's first request contains the
+   * secret with which it signs all later ones.
    *
-   * @param offeredSecret gets Notion's secret, which anybody could have sent
+   * @param offeredSecret receives Notion's secret, which is untrusted because anyone could have
+   *     sent it
    */
   static Optional<WebhookResponse> answerUnverified(
       CustomProvider provider, byte[] body, Consumer<String> offeredSecret) {
@@ -66,7 +74,10 @@ final class HandshakeResponder {
     return Optional.of(WebhookResponse.unverifiedHandshake());
   }
 
-  /** Answers a GET or HEAD. It gets 404 exactly if a POST does, so it reveals nothing more. */
+  /**
+   * Answers a GET or HEAD request. For a custom source, the response is 404 if and only if a POST
+   * would get 404, so a probe reveals nothing that a POST does not.
+   */
   static void answerProbe(Context context, DeliveryValidator validator, Instant now) {
     String source = context.pathParam("source");
     String org = context.pathParam("org");
@@ -88,7 +99,8 @@ final class HandshakeResponder {
             WebhookResponse.problem(Problem.UNIDENTIFIED, "hub.challenge must be 1 to 64 digits"));
       }
     } else if (kind == HandshakeKind.OKTA && oktaChallenge != null) {
-      // With a wrong token, the test must fail like every later delivery.
+      // Check the token, so that a wrong one fails the handshake, as it would fail every later
+      // delivery.
       Optional<WebhookResponse> refusal =
           validator.validateHeaders(source, org, WebhookEndpoint.headers(context), now);
       refusal.ifPresent(response -> context.header("WWW-Authenticate", WebhookEndpoint.BASIC));
@@ -103,10 +115,10 @@ final class HandshakeResponder {
   }
 
   /**
-   * Answers Zoom's test; empty for any other body. The answer is an HMAC of the caller's text, so
-   * the body must be verified.
+   * Answers Zoom's handshake, or returns empty for any other body. The signature must have been
+   * verified first, because the answer is an HMAC of a text that the caller chooses.
    *
-   * @param secret supplies the secret that has signed the body
+   * @param secret supplies the secret with which the body was signed
    */
   static Optional<WebhookResponse> answerZoom(
       CustomProvider provider, byte[] body, Supplier<Secret> secret) {
@@ -124,7 +136,7 @@ final class HandshakeResponder {
       response.fields().put("encryptedToken", HexFormat.of().formatHex(hmac));
       return Optional.of(response);
     } catch (MalformedBodyException e) {
-      return Optional.empty(); // the next step reports it
+      return Optional.empty(); // a later validation step reports the malformed body
     }
   }
 }

@@ -10,10 +10,11 @@ import java.util.Set;
 /**
  * Limits the number of in-flight requests and the memory for their bodies. Thread-safe.
  *
- * <p>A signature can be verified only after the whole body has arrived, so anyone can hold an
- * unfinished body. At a limit, a request therefore evicts older unfinished requests, the oldest
- * first. A complete body is never evicted. Large bodies leave an eighth of the memory to ordinary
- * bodies.
+ * <p>A signature can be verified only after the whole body has arrived, so an attacker could use up
+ * the limits with bodies that never finish. When a limit is reached, a new request therefore evicts
+ * older requests that are still being read, the oldest first. A request whose body is complete is
+ * never evicted. Large bodies may use at most seven eighths of the memory, which leaves room for
+ * ordinary ones.
  */
 final class InFlightLimiter {
 
@@ -35,7 +36,10 @@ final class InFlightLimiter {
     this.maxBytes = maxBytes;
   }
 
-  /** Admits a request. Returns empty while draining, or if all permits have complete bodies. */
+  /**
+   * Admits a request. Returns empty while the gateway is draining, or if the limit is reached and
+   * no request can be evicted.
+   */
   Optional<Permit> tryEnter() {
     Permit permit = new Permit();
     Permit evicted = null;
@@ -88,8 +92,9 @@ final class InFlightLimiter {
   }
 
   /**
-   * One request and its memory. The memory is released separately, because Kafka's producer can
-   * hold a body after the response. {@link #exit} and {@link #releaseAll} are idempotent.
+   * A request's slot and its reserved memory. The two are released separately, because the Kafka
+   * producer may still hold the body after the response has been sent. {@link #exit} and
+   * {@link #releaseAll} are idempotent.
    */
   final class Permit {
     private volatile Runnable onEviction = () -> {};
@@ -98,25 +103,33 @@ final class InFlightLimiter {
     private boolean exited;
 
     /**
-     * Sets the action that drops the body after an eviction. It runs in the thread of a newer
-     * request, never of an older request, so it may take a lock of its own request.
+     * Sets the action that drops the body when this request is evicted. The action may take this
+     * request's lock without risking a deadlock, because it only ever runs in the thread of a newer
+     * request.
      */
     void onEviction(Runnable action) {
       onEviction = action;
     }
 
-    /** Reserves more memory. Returns false and evicts nothing if that is not possible. */
+    /**
+     * Reserves more memory, evicting older unfinished requests if necessary. If even that would not
+     * free enough, it evicts nothing and returns false.
+     */
     boolean reserve(long bytes) {
       return reserve(bytes, /* isBatch= */ false);
     }
 
-    /** Reserves more memory. A batch counts as large, because it may wait for other batches. */
+    /**
+     * Like {@link #reserve(long)}, but a batch always counts as large, because it may hold its
+     * memory while it waits for other batches.
+     */
     boolean reserve(long bytes, boolean isBatch) {
       List<Permit> evicted = new ArrayList<>();
       synchronized (InFlightLimiter.this) {
         boolean isLarge = isBatch || held + bytes > MAX_ORDINARY_BYTES;
         long limit = isLarge ? maxBytes - maxBytes / 8 : maxBytes;
-        // All bodies of this size fit into the eighth, so a large body need not evict them.
+        // A large body does not evict bodies up to this size, because even the maximum number of
+        // them fits into the eighth of the memory that large bodies cannot use.
         long sparedBytes = isLarge ? maxBytes / 8 / maxRequests : 0;
         long missing = usedBytes + bytes - limit;
         for (Permit older : unfinished) {
@@ -139,7 +152,7 @@ final class InFlightLimiter {
       return true;
     }
 
-    /** Releases {@code bytes}, or all if fewer are reserved. */
+    /** Releases {@code bytes} of memory, but no more than this request has reserved. */
     void release(long bytes) {
       synchronized (InFlightLimiter.this) {
         usedBytes -= Math.min(bytes, held);
@@ -162,7 +175,7 @@ final class InFlightLimiter {
       }
     }
 
-    /** Stops counting the request. */
+    /** Frees the request's slot, but not its memory. */
     void exit() {
       synchronized (InFlightLimiter.this) {
         if (!exited) {

@@ -15,31 +15,42 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how many different months an organisation's events have within a sliding window.
- * Thread-safe.
+ * Limits the number of different months in the event times that an organisation sends within a
+ * sliding window. Thread-safe.
  *
- * <p>Each month of the payloads' times is a partition, which costs the job one insert in each
- * checkpoint, and the events of all organisations wait for these inserts. Events of the last twelve
- * months and events without a time always pass, so a backfill does not block live webhooks.
+ * <p>The events table is partitioned by the month of the payload's time. Each month in a checkpoint
+ * therefore costs the job one insert, and the events of all organisations have to wait for those
+ * inserts. Events from the last twelve months and events without a time always pass, so a backfill
+ * does not block live webhooks.
  */
 final class MonthLimit {
 
-  /** Any ten years touch at most eleven calendar years, and so fit into one batch. */
+  /**
+   * The limit. Any period of ten years touches at most eleven calendar years, so a batch can cover
+   * ten years.
+   */
   static final int MAX_MONTHS = 11 * 12;
 
-  /** Longer than the inserts of all these months take, so they do not pile up. */
+  /**
+   * The length of the sliding window. It is longer than the job needs to insert {@link #MAX_MONTHS}
+   * months, so that the inserts do not pile up.
+   */
   static final Duration WINDOW = Duration.ofSeconds(20);
 
-  /** A month whose events arrive for longer than this may be in every checkpoint. */
+  /**
+   * If a month's events keep arriving for longer than this, the month counts as sustained, because
+   * it may then cause an insert in every checkpoint.
+   */
   static final Duration BURST = Duration.ofSeconds(1);
 
   /**
-   * How many times such a month counts. An event waits for the inserts of up to three checkpoints:
-   * the one that is being committed, the one that is sealed, and its own.
+   * A sustained month counts this many times against the limit, because an event waits for the
+   * inserts of up to three checkpoints: the one being committed, the one already sealed, and its
+   * own.
    */
   static final int SUSTAINED_WEIGHT = 3;
 
-  /** When the first and the last event of a month passed, in nanoseconds. */
+  /** When the first and the last event of a month were admitted, in nanoseconds. */
   private record Usage(long first, long last) {
     int weight() {
       return last - first > BURST.toNanos() ? SUSTAINED_WEIGHT : 1;
@@ -54,9 +65,10 @@ final class MonthLimit {
   }
 
   /**
-   * Admits all records of one request, or none. A refused request uses up nothing.
+   * Admits either all records of a request or none. A refused request does not count against the
+   * limit.
    *
-   * @return an error response; empty if the records pass
+   * @return an error response, or empty if the records are admitted
    */
   Optional<WebhookResponse> admit(String org, List<WebhookRecord> records) {
     Set<YearMonth> months = new HashSet<>();

@@ -22,16 +22,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The configured organisations: their secrets, when each secret last matched, and their rate
- * limits. Thread-safe, and replaceable while requests run.
+ * The configured organisations with their secrets, the time at which each secret last matched, and
+ * their rate limits. Thread-safe, so the configuration can be replaced while requests are running.
  */
 public final class OrganisationRegistry {
 
   /**
-   * A configured secret and its use.
+   * A configured secret, and when it was last used.
    *
-   * @param label its name or position; nothing that is derived from its value
-   * @param lastMatch in epoch millis; 0: none since the gateway started
+   * @param label the secret's name or position, never anything derived from its value
+   * @param lastMatch in epoch milliseconds, or 0 if it has not matched since the gateway started
    */
   record SecretUsage(
       String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}
@@ -42,16 +42,25 @@ public final class OrganisationRegistry {
       Map<String, List<SecretUsage>> secrets,
       Optional<TokenBucket> bucket) {}
 
-  /** The most that one request can make the gateway hash: its body, once for each secret. */
+  /**
+   * The maximum number of bytes that one request can make the gateway hash. The body is hashed once
+   * per secret, so a source with many secrets gets a lower size limit.
+   */
   private static final int MAX_HASHED_BYTES = 10 * Topics.MAX_BODY_BYTES;
 
-  /** A secret that came in a handshake. It verifies nothing, because anybody could have sent it. */
+  /**
+   * A secret that arrived in a handshake. It is not used to verify deliveries, because anyone could
+   * have sent it.
+   */
   private record OfferedSecret(String org, String source, String value, Instant at) {}
 
-  /** Whoever can reach the admin port reads an offered secret, so it is shown only briefly. */
+  /**
+   * How long an offered secret is shown. The time is short, because anyone who can reach the admin
+   * port can read the secret.
+   */
   private static final Duration OFFER_LIFETIME = Duration.ofMinutes(15);
 
-  /** The latest of each configured source. */
+  /** The most recently offered secret of each configured source. */
   private final Map<String, OfferedSecret> offers = new ConcurrentHashMap<>();
 
   private final GatewayMetrics metrics;
@@ -124,9 +133,10 @@ public final class OrganisationRegistry {
   }
 
   /**
-   * Checks the signature with every valid secret, and records each match: a sender may use two.
+   * Checks the signature against every unexpired secret. It records all matches instead of stopping
+   * at the first, because a sender may sign with two secrets.
    *
-   * @return a secret that matches
+   * @return one of the matching secrets, or empty if none matches
    */
   Optional<Secret> verify(Provider provider, Delivery delivery) {
     Optional<Secret> match = Optional.empty();
@@ -146,7 +156,10 @@ public final class OrganisationRegistry {
     return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket).flatMap(TokenBucket::take);
   }
 
-  /** Counts further events of a request that has passed the rate limit. */
+  /**
+   * Counts the additional events of a batch against the rate limit, after the request itself has
+   * passed it.
+   */
   void charge(String org, int events) {
     Optional.ofNullable(entries.get(org))
         .flatMap(Entry::bucket)
@@ -158,7 +171,7 @@ public final class OrganisationRegistry {
     return metrics.refusals.describe();
   }
 
-  /** Returns whether it is a custom source whose description names a time. */
+  /** Returns whether the secret belongs to a custom source whose description has a {@code time}. */
   private boolean hasTime(SecretUsage usage) {
     return provider(usage.org(), usage.source()).orElse(null) instanceof CustomProvider custom
         && custom.description().time().isPresent();
@@ -170,7 +183,10 @@ public final class OrganisationRegistry {
         new OfferedSecret(handshake.org(), handshake.source(), value, handshake.receivedAt()));
   }
 
-  /** Describes the recently offered secrets that the operator has not stored, with their values. */
+  /**
+   * Describes the secrets that were recently offered in a handshake and are not configured yet. The
+   * result includes their values.
+   */
   public ArrayNode describeOfferedSecrets(Instant now) {
     offers
         .values()

@@ -1,6 +1,9 @@
 package dev.hookline.gateway.http;
 
-/** Why a delivery is not accepted. The responses describe it as in RFC 9457. */
+/**
+ * The reasons for refusing a delivery. A response describes its reason in the problem details
+ * format of RFC 9457.
+ */
 enum Problem {
   MALFORMED_BODY(400, "malformed-body", "The body cannot be read"),
   UNIDENTIFIED(400, "unidentified", "The delivery does not identify its event"),
@@ -41,7 +44,7 @@ enum Problem {
     return PREFIX + (status == 401 ? "signature" : name);
   }
 
-  /** Returns the metric label, which is also the reason of a refusal. */
+  /** Returns the metric label, which is also reported as the reason for the refusal. */
   String label() {
     return name;
   }

@@ -10,11 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that the gateway keeps answering signed deliveries with 503. Thread-safe.
+ * Detects when the gateway persistently answers correctly signed deliveries with 503. Thread-safe.
  *
- * <p>The failures must span 30 s, so a pause or a quick restart of Kafka is not reported. They must
- * also be over a twentieth of the last minute's deliveries, or have no stored event between them,
- * which covers a gateway that gets a delivery only every few minutes.
+ * <p>The failures must span at least 30 s, so that a pause or a quick restart of Kafka is not
+ * reported. In addition, either more than 5 % of the last minute's deliveries must have failed, or
+ * no event must have been stored between the failures. The second condition covers a gateway that
+ * only gets a delivery every few minutes.
  */
 final class RecentFailures {
 
@@ -36,19 +37,22 @@ final class RecentFailures {
   private final LongSupplier nanoTime;
   private final Deque<Bucket> window = new ArrayDeque<>();
 
-  /** The second of the first failure since the last stored event. */
+  /** When the first failure since the last stored event occurred, in seconds. */
   private Optional<Long> failingSince = Optional.empty();
 
   private String cause = "";
 
-  /** Takes a monotonic clock, because a wrong wall clock is one of the causes. */
+  /**
+   * Creates a detector. The clock is monotonic, because a wrong wall clock is one of the possible
+   * causes of failures.
+   */
   RecentFailures(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
   }
 
   /**
-   * Counts the response to a delivery with a valid signature. A duplicate does not count, because
-   * it needs no Kafka. Neither does a 4xx: even a 429 is the sender's fault.
+   * Counts the response to a correctly signed delivery. Duplicates are ignored because they are
+   * answered without Kafka, and 4xx responses, including 429, because the sender causes them.
    */
   synchronized void record(WebhookResponse response) {
     if (response.status() == 503) {
@@ -64,12 +68,15 @@ final class RecentFailures {
     }
   }
 
-  /** Keeps the publisher's error, which the response does not show to the sender. */
+  /** Remembers the publisher's error for the status, because the response does not contain it. */
   synchronized void recordCause(String error) {
     cause = error;
   }
 
-  /** Describes the last minute and the last cause; empty unless the failures persist. */
+  /**
+   * Describes the last minute's failures and their latest cause, or returns empty if the failures
+   * are not persistent.
+   */
   synchronized Optional<ObjectNode> describe() {
     currentBucket();
     List<Bucket> failures = window.stream().filter(bucket -> bucket.failed > 0).toList();

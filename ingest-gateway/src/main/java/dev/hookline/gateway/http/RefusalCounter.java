@@ -15,7 +15,8 @@ import java.util.function.BiPredicate;
 
 /**
  * Counts refused deliveries by organisation, source and reason. All URLs that are not configured
- * share one entry. So a stranger can raise a count, but cannot add or name an entry. Thread-safe.
+ * share one entry, so an unauthenticated client can increase a count, but cannot create entries
+ * with names of its choice. Thread-safe.
  */
 final class RefusalCounter {
 
@@ -31,7 +32,7 @@ final class RefusalCounter {
   private final MeterRegistry registry;
   private final Map<Key, Entry> entries = new LinkedHashMap<>();
 
-  /** The 401s of each source since its last valid signature. */
+  /** The number of 401 responses for each source since its last valid signature. */
   private final Map<Source, Long> consecutive401s = new ConcurrentHashMap<>();
 
   private BiPredicate<String, String> isConfigured = (org, source) -> false;
@@ -53,7 +54,7 @@ final class RefusalCounter {
     }
   }
 
-  /** Counts a refusal. The organisation and the source may be any text of a URL. */
+  /** Counts a refusal. The organisation and the source come from the URL and may be arbitrary. */
   synchronized void record(String org, String source, WebhookResponse response, Instant at) {
     Key key =
         isConfigured.test(org, source)
@@ -67,7 +68,10 @@ final class RefusalCounter {
     }
   }
 
-  /** Takes no lock, so that a flood of refusals does not delay signed deliveries. */
+  /**
+   * Resets the source's count of consecutive 401s. This is not synchronized, so that a flood of
+   * refusals does not delay correctly signed deliveries.
+   */
   void recordValidSignature(String org, String source) {
     consecutive401s.remove(new Source(org, source));
   }

@@ -1,6 +1,6 @@
 package dev.hookline.gateway.http;
 
-/** Ends the decoding of a body, before anything is published. */
+/** Refuses a delivery while its body is being decoded, before anything has been published. */
 final class RefusedDeliveryException extends Exception {
   private static final long serialVersionUID = 1L;
 

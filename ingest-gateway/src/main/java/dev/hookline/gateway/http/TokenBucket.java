@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The rate limit of one organisation. Thread-safe. */
+/** The token bucket that enforces one organisation's rate limit. Thread-safe. */
 final class TokenBucket {
 
   private static final double NANOS = 1e9;
@@ -22,7 +22,10 @@ final class TokenBucket {
     this.filledAt = nanoTime.getAsLong();
   }
 
-  /** Takes tokens even if there are too few. Later requests wait until the debt is paid. */
+  /**
+   * Takes tokens even if the balance becomes negative. Later requests are then refused until the
+   * bucket has refilled.
+   */
   synchronized void charge(int count) {
     tokens -= count;
   }

@@ -23,17 +23,26 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the request, enforces its limits and writes the response. */
+/**
+ * The HTTP entry point for a delivery: checks the headers, reads the body within the size and time
+ * limits, passes it to {@link WebhookHandler}, and writes the response.
+ */
 final class WebhookEndpoint {
 
   static final String PATH = "/webhooks/{source}/{org}";
 
-  /** Some senders, such as SNS, send their password only after this challenge. */
+  /**
+   * The challenge for HTTP Basic authentication. Some senders, such as Amazon SNS, send their
+   * password only after they have received it.
+   */
   static final String BASIC = "Basic realm=\"hookline\"";
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEndpoint.class);
 
-  /** The part of the deadline that is reserved for publishing. */
+  /**
+   * The part of the request timeout that is reserved for publishing, and that reading the body may
+   * therefore not use.
+   */
   private static final Duration RESERVED_FOR_PUBLISHING = Duration.ofSeconds(2);
 
   private final DeliveryValidator validator;
@@ -62,9 +71,9 @@ final class WebhookEndpoint {
   }
 
   /**
-   * Handles a request whose path has the parameter {@code org}.
+   * Handles a delivery. The route must have an {@code org} path parameter.
    *
-   * @param urlEventType empty if the URL names none
+   * @param urlEventType the event type in the URL, or empty if the URL has none
    */
   void handle(Context context, String source, String urlEventType) {
     Deadline deadline = Deadline.in(requestTimeout);
@@ -89,8 +98,9 @@ final class WebhookEndpoint {
   }
 
   /**
-   * Returns a decoded query parameter, and keeps a plus sign, which a token may have. A malformed
-   * value gives empty, because an exception would put the token into the log.
+   * Returns a decoded query parameter. A plus sign is not decoded to a space, because a token may
+   * contain one. For a malformed value the result is empty, because an exception would write the
+   * token to the log.
    */
   static Optional<String> queryParameter(Context context, String name) {
     try {
@@ -105,7 +115,10 @@ final class WebhookEndpoint {
     }
   }
 
-  /** Responds to a request that matches no route. Only a POST is a delivery: probes use GET. */
+  /**
+   * Responds to a request that matches no route. Only a POST is counted as a refused delivery,
+   * because probes use GET.
+   */
   void handleUnrouted(Context context, Problem problem, String detail) {
     if (!"application/problem+json".equals(context.res().getContentType())) {
       WebhookResponse response = WebhookResponse.problem(problem, detail);
@@ -118,8 +131,8 @@ final class WebhookEndpoint {
   }
 
   /**
-   * Reads and handles a request. A request with invalid headers takes no permit, so it cannot evict
-   * another request.
+   * Reads and handles a request. The headers are checked before a permit is taken, so a request
+   * with invalid headers cannot evict another request.
    */
   private CompletableFuture<WebhookResponse> process(
       Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {
@@ -182,8 +195,8 @@ final class WebhookEndpoint {
   }
 
   /**
-   * Rejects a request before its body is read. The body is then discarded, unless it is empty or
-   * the sender waits for {@code 100-continue}.
+   * Rejects a request before its body is read. The body is read and discarded first, unless it is
+   * empty or the sender is still waiting for {@code 100-continue}.
    */
   private CompletableFuture<WebhookResponse> reject(Context context, WebhookResponse response)
       throws IOException {
@@ -213,7 +226,7 @@ final class WebhookEndpoint {
     if (response.status() >= 400) {
       metrics.refusals.record(context.pathParam("org"), source, response, receivedAt);
     }
-    // Senders must not create new values of a metric's label.
+    // Only use configured names as the label, so that senders cannot create new time series.
     String label = provider.map(Provider::name).orElse("unknown");
     metrics.recordResponse(label, response, requestTimeout.minus(deadline.remaining()));
     LOG.debug("received at {}, responded {} {}", receivedAt, response.status(), response.label());

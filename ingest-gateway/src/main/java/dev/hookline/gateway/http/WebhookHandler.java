@@ -35,9 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one delivery: verify → identify → claim → publish → complete → respond. From the claim
- * on, each step runs in the thread that finished the previous step, so no step may block. A batch
- * has one claim, and a record for each element.
+ * Handles one delivery: verifies the signature, identifies the event, claims it, publishes it,
+ * completes the claim, and responds. From the claim onwards, each step runs in the thread that
+ * finished the previous one, so no step may block. A batch has a single claim, but one Kafka record
+ * per element.
  */
 final class WebhookHandler {
 
@@ -56,11 +57,11 @@ final class WebhookHandler {
   private final BatchWindow batches = new BatchWindow();
 
   /**
-   * What a request wants stored under one claim: an event, or all elements of a batch. A batch with
-   * only one event has the claim of that event.
+   * The records that a request stores under one claim: either a single event or all elements of a
+   * batch. A batch that contains only one event uses that event's claim.
    *
-   * @param elements the size of a batch; empty for a single event
-   * @param records without the elements that repeat an earlier one
+   * @param elements the number of elements in the batch, or empty for a single event
+   * @param records the records to publish, without the duplicates within the batch
    */
   private record Submission(
       EventIdentity identity,
@@ -68,7 +69,10 @@ final class WebhookHandler {
       OptionalInt elements,
       List<WebhookRecord> records) {
 
-    /** Returns whether a stored submission with the same identity makes this one a duplicate. */
+    /**
+     * Returns whether this is a duplicate of a stored submission that has the same identity and the
+     * given content hash.
+     */
     boolean repeats(String earlierHash) {
       return earlierHash.equals(contentHash)
           || (records.size() == 1 && records.get(0).retriesDiffer());
@@ -121,7 +125,11 @@ final class WebhookHandler {
         .orElseGet(() -> handleVerified(delivery, permit, deadline));
   }
 
-  /** Only these responses count as failures, so that a stranger cannot turn the status red. */
+  /**
+   * Handles a delivery whose signature is valid. Only these deliveries are counted in
+   * {@link RecentFailures}, so that an unauthenticated client cannot make the status report a
+   * failure.
+   */
   private PendingResponse handleVerified(
       Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     PendingResponse pending;
@@ -168,7 +176,10 @@ final class WebhookHandler {
     }
   }
 
-  /** Makes all records before it publishes the first, so a refused batch stores nothing. */
+  /**
+   * Handles a batch. All records are built before the first one is published, so nothing is stored
+   * if the batch is refused.
+   */
   private PendingResponse handleBatch(
       CustomProvider provider, Delivery batch, InFlightLimiter.Permit permit, Deadline deadline)
       throws RefusedDeliveryException {
@@ -177,7 +188,8 @@ final class WebhookHandler {
     validator.admitBatch(batch, slices.size(), permit);
     List<WebhookRecord> records = new ArrayList<>();
     Map<String, String> contentHashes = new HashMap<>();
-    // The claim covers the ids, so the same body is stored again if a new description changes them.
+    // The batch's claim includes the event ids, so the same body is not treated as a duplicate if a
+    // changed source description gives its elements different ids.
     MessageDigest digest = ContentHash.sha256();
     for (Slice slice : slices) {
       byte[] payload = slice.payload(batch.body());
@@ -201,10 +213,11 @@ final class WebhookHandler {
               only.identity(), only.contentHash(), OptionalInt.of(slices.size()), records),
           deadline);
     }
-    // A large batch takes several checkpoints, and each should get only some of its months.
+    // Sort by time, because a large batch is spread over several checkpoints, and each month in a
+    // checkpoint costs an insert (see MonthLimit).
     records.sort(Comparator.comparing(record -> record.eventTime().orElse(Instant.EPOCH)));
     String hash = HexFormat.of().formatHex(digest.digest());
-    // No source is called "batch", so no event's id can give it the claim of a batch.
+    // No source is called "batch", so this identity cannot collide with that of an event.
     EventIdentity identity = new EventIdentity(batch.org(), "batch", batch.source() + ":" + hash);
     return submit(
         batch, new Submission(identity, hash, OptionalInt.of(slices.size()), records), deadline);
@@ -231,8 +244,9 @@ final class WebhookHandler {
   }
 
   /**
-   * A clock that is behind makes a report's times look invalid, and its sender would not send it
-   * again after a 400.
+   * Replaces the 400 for an invalid report with a 503 while the gateway's clock may be wrong. A
+   * clock that is behind makes the times in a valid report look invalid, and the sender would not
+   * retry after a 400.
    */
   private WebhookResponse retryIfClockIsWrong(WebhookResponse invalidReport) {
     return metrics.hasClockError()
@@ -275,23 +289,26 @@ final class WebhookHandler {
     long unreadableTimes = unreadableTimes(delivery, submission.records());
     CompletableFuture<PendingResponse> claimed =
         claims
-            .claim(submission.identity(), deadline.remaining().dividedBy(4)) // Kafka needs the rest
+            .claim(submission.identity(), deadline.remaining().dividedBy(4)) // leave time for Kafka
             .thenApply(claim -> publishUnlessDuplicate(submission, claim, refusal, deadline));
     return new PendingResponse(
         claimed
             .thenCompose(PendingResponse::response)
             .thenApply(response -> response.withUnreadableTimes(unreadableTimes))
-            // Writing to a sender may block, so it has threads of its own.
+            // Writing the response may block, so it runs on a separate thread pool.
             .whenCompleteAsync((response, error) -> {}, writers),
         claimed.thenCompose(PendingResponse::bodyReleased));
   }
 
-  /** With a {@code refusal}, nothing is published, but a retry is still answered as a duplicate. */
+  /**
+   * Publishes the submission unless it is a duplicate. If a {@code refusal} is given, nothing is
+   * published and the refusal is returned, except that a duplicate still gets its 200.
+   */
   private PendingResponse publishUnlessDuplicate(
       Submission submission, Claim claim, Optional<WebhookResponse> refusal, Deadline deadline) {
     metrics.recordClaim(claim.outcome());
-    // A pending claim changes no response: both requests go on, and the job drops the second.
-    // The first request may still fail, so the second cannot rely on it.
+    // Only a completed claim makes this a duplicate. A pending claim belongs to a request that may
+    // still fail, so this request publishes too, and the job drops the second record.
     if (claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
         && submission.repeats(published.contentHash())) {
       return PendingResponse.of(submission.duplicate());
@@ -339,7 +356,10 @@ final class WebhookHandler {
         .thenApply(released -> submission.notStored(state));
   }
 
-  /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
+  /**
+   * Completes the claim if the event was stored after the deadline, when the sender had already
+   * been given a 503.
+   */
   private static void confirmLate(
       Submission submission, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
     if (outcome.isStored() && !sent.isStored()) {

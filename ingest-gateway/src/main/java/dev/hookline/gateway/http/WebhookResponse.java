@@ -15,8 +15,9 @@ import java.util.Optional;
  * @param label the metric label
  * @param fields the fields of the JSON body
  * @param retryAfter the Retry-After header, in whole seconds; empty for none
- * @param keepAlive false without a valid signature: a sender that never reads its responses would
- *     fill the socket's buffer and block a thread
+ * @param keepAlive whether the connection stays open. It is closed unless the signature was valid,
+ *     because a client that never reads its responses could fill the socket's buffer and block a
+ *     thread.
  */
 record WebhookResponse(
     int status,
@@ -30,7 +31,10 @@ record WebhookResponse(
 
   private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(5);
 
-  /** The event has just been stored. Custom sources get 200, because Linear and Paddle need it. */
+  /**
+   * The event has just been stored. The status is 202, except for custom sources, which get 200
+   * because Linear and Paddle require it.
+   */
   static WebhookResponse accepted(EventIdentity identity) {
     return success(CustomSources.isCustom(identity.source()) ? 200 : 202, "accepted", identity);
   }
@@ -48,13 +52,13 @@ record WebhookResponse(
     return new WebhookResponse(200, outcome, "application/json", fields, Optional.empty(), true);
   }
 
-  /** Answers a sender's test of the URL. Nothing is stored. */
+  /** Answers a handshake, with which a sender tests the URL. Nothing is stored. */
   static WebhookResponse handshake(String field, String value) {
     ObjectNode fields = JsonNodeFactory.instance.objectNode().put(field, value);
     return new WebhookResponse(200, HANDSHAKE, "application/json", fields, Optional.empty(), true);
   }
 
-  /** Answers a test of the URL that has no valid signature. */
+  /** Answers a handshake that has no valid signature. */
   static WebhookResponse unverifiedHandshake() {
     ObjectNode fields = JsonNodeFactory.instance.objectNode().put("outcome", HANDSHAKE);
     return new WebhookResponse(200, HANDSHAKE, "application/json", fields, Optional.empty(), false);
@@ -77,7 +81,7 @@ record WebhookResponse(
     return problem(Problem.BUSY, "too many requests or bytes are in flight; send again later");
   }
 
-  /** The gateway has thrown an exception, which its log has. */
+  /** The gateway has thrown an exception. The details are in its log. */
   static WebhookResponse internalError() {
     return problem(Problem.INTERNAL, "internal error; send again later");
   }
@@ -124,7 +128,10 @@ record WebhookResponse(
     return status < 300 && !label.equals(HANDSHAKE);
   }
 
-  /** Tells the sender how many of the stored events lack the time that their description names. */
+  /**
+   * Adds the number of stored events in which the time field of the source's description could not
+   * be read.
+   */
   WebhookResponse withUnreadableTimes(long events) {
     if (events > 0 && isStored()) {
       fields.put("unreadable_times", events);

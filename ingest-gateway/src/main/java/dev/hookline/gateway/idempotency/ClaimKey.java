@@ -3,8 +3,8 @@ package dev.hookline.gateway.idempotency;
 import dev.hookline.contract.EventIdentity;
 
 /**
- * The key of a claim. It contains Kafka's topic id, because a recreated topic does not have the
- * events that were claimed before.
+ * The key of a claim. It includes Kafka's topic id, so that old claims no longer apply after the
+ * topic has been recreated and has lost its events.
  */
 public record ClaimKey(String topicId, EventIdentity identity) {
 

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Claims events. The key has the topic's id, so a recreated topic starts without claims. While the
- * id is unknown, nothing is claimed.
+ * Claims an event's identity before the event is published, which lets the gateway recognise
+ * duplicates. The key includes the Kafka topic's id, so a recreated topic starts without claims.
+ * While that id is unknown, every claim has the outcome {@code Unavailable}.
  */
 public final class ClaimService {
 
@@ -31,12 +32,12 @@ public final class ClaimService {
     Optional<ClaimKey> key = topicId.get().map(id -> new ClaimKey(id, identity));
     return key.map(store::claim)
         .orElseGet(() -> CompletableFuture.completedFuture(new ClaimOutcome.Unavailable()))
-        .copy() // the store still handles its reply
+        .copy() // so that the timeout does not complete the store's own future
         .completeOnTimeout(new ClaimOutcome.Unavailable(), timeout.toNanos(), TimeUnit.NANOSECONDS)
         .thenApply(outcome -> new Claim(key, outcome));
   }
 
-  /** The claim of one event. It may be completed or released after any outcome. */
+  /** The claim of one event. It is safe to complete or release it whatever its outcome was. */
   public final class Claim {
     private final Optional<ClaimKey> key;
     private final ClaimOutcome outcome;

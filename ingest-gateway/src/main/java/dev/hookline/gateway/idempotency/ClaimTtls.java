@@ -11,6 +11,9 @@ import java.time.Duration;
  */
 public record ClaimTtls(Duration pending, Duration done) {
 
-  /** 30 s, and 7 days as in the job's default horizon. */
+  /**
+   * 30 s for a pending claim, and 7 days for a completed one, which matches the job's default
+   * deduplication horizon.
+   */
   public static final ClaimTtls DEFAULT = new ClaimTtls(Duration.ofSeconds(30), Duration.ofDays(7));
 }

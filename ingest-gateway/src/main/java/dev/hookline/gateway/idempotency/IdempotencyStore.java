@@ -3,11 +3,12 @@ package dev.hookline.gateway.idempotency;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stores claims, the gateway's idempotency keys. A claim is first absent, then {@code pending}
- * (short-lived, with an owner), then {@code done} (long-lived). Each transition is atomic.
+ * Stores claims, which are the gateway's idempotency keys. A claim goes from absent to
+ * {@code pending} (short-lived, with an owner) and then to {@code done} (long-lived). Each
+ * transition is atomic. Thread-safe.
  *
- * <p>If the store is unavailable, no future fails. Each completes within the store's timeout,
- * possibly in the store's own thread, which must not be blocked. Thread-safe.
+ * <p>The returned futures do not fail if the store is unavailable. They complete within the store's
+ * timeout, possibly on the store's own thread, so callbacks must not block.
  */
 public interface IdempotencyStore extends AutoCloseable {
 

@@ -9,15 +9,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Claims in the memory of this process. They work for a single gateway only and are lost when it
- * stops.
+ * Keeps claims in the memory of this process, so they are not shared between gateways and are lost
+ * on a restart.
  *
- * <p>If there are too many claims, the oldest one is removed. If its event is sent again, the job
- * drops the duplicate.
+ * <p>When the store is full, the oldest claim is evicted. If that event is sent again, the gateway
+ * publishes it, and the job drops the duplicate.
  */
 public final class InMemoryIdempotencyStore implements IdempotencyStore {
 
-  /** Takes about 40 MB. */
+  /** This many claims take about 40 MB. */
   private static final int DEFAULT_CAPACITY = 100_000;
 
   private final Clock clock;
@@ -79,6 +79,6 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
     }
   }
 
-  /** The outcome of further claims until {@code expiresAt}. */
+  /** A stored claim. Until it expires, further attempts to claim the key get {@code outcome}. */
   private record State(ClaimOutcome outcome, String owner, Instant expiresAt) {}
 }

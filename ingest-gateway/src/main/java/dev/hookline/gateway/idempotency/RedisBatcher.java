@@ -30,7 +30,7 @@ final class RedisBatcher implements AutoCloseable {
 
   private record Call(RedisCommand command, CompletableFuture<Object> reply) {}
 
-  /** Starts the thread. It owns the client. */
+  /** Starts the sender thread. The batcher takes ownership of the client and closes it. */
   RedisBatcher(RedisClient client) {
     this.client = client;
     sender.setDaemon(true);

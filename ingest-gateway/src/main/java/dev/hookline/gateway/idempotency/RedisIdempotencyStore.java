@@ -43,7 +43,10 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private static final int FAILURE_THRESHOLD = 5;
   private static final Duration OPEN_DURATION = Duration.ofSeconds(1);
 
-  /** Waiting requests go on together, and must then fit into the publisher's queue. */
+  /**
+   * The maximum number of calls that wait for Redis. If Redis stalls, the waiting requests all
+   * resume at once, and must then fit into the publisher's queue.
+   */
   private static final int MAX_WAITING = 750;
 
   private final String gatewayId = UUID.randomUUID() + "-";
@@ -56,9 +59,10 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private final CircuitBreaker<Object> breaker;
 
   /**
-   * Creates a store, also while Redis is unreachable.
+   * Creates a store. This succeeds even if Redis is unreachable.
    *
-   * @param maxRequests the gateway's limit; a frozen Redis leaves a quarter of it free
+   * @param maxRequests the gateway's limit on in-flight requests; at most three quarters of them
+   *     may wait for Redis, so that an unresponsive Redis cannot block them all
    */
   public RedisIdempotencyStore(
       GatewayConfig.Redis redis, String keyPrefix, ClaimTtls ttls, int maxRequests) {
@@ -101,7 +105,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     return config.build();
   }
 
-  /** Connects without a delivery. Returns whether Redis responded within the timeout. */
+  /** Connects to Redis without claiming anything. Returns whether it responded in time. */
   public boolean warmUp(Duration timeout) {
     return call(pipeline -> pipeline.eval("return 1"), timeout, reply -> true, false).join();
   }
@@ -110,7 +114,8 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   public CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
     String owner = gatewayId + attempts.incrementAndGet();
     SetParams ifFree = SetParams.setParams().nx().px(ttls.pending().toMillis());
-    // Redis 7 could do both in one command. A script would cost several times as much.
+    // SET and GET are separate commands, because SET with both NX and GET needs Redis 7, and a
+    // script would cost several times as much.
     return call(
         pipeline -> {
           pipeline.set(keyPrefix + key, PENDING + owner, ifFree);

@@ -1,7 +1,7 @@
 /**
- * Claims are idempotency keys: they record which events are being published and which are stored.
- * They let the gateway respond to a duplicate without publishing it. Exactly-once counting does not
- * depend on them, because the job drops duplicates. The store may therefore fail at any time.
+ * Claims are idempotency keys that record which events are being published and which are already
+ * stored. They let the gateway answer a duplicate without publishing it again. This is only an
+ * optimisation: the job drops duplicates anyway, so exactly-once still holds if the store fails.
  */
 @NullMarked
 package dev.hookline.gateway.idempotency;

@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes with acks=all. The producer's {@code send} may block for up to max.block.ms, for
- * metadata or buffer space. Separate threads call it, so no request waits for it.
+ * Publishes records to Kafka with acks=all. The producer's {@code send} may block for up to
+ * max.block.ms while it waits for metadata or buffer space, so it is called on separate threads and
+ * never blocks a request.
  */
 public final class KafkaEventPublisher implements EventPublisher {
 
@@ -38,7 +39,10 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   private static final int SENDER_THREADS = 4;
 
-  /** The maximum number of records that wait for a sender thread. Batches take up to 2,000. */
+  /**
+   * The maximum number of records that wait for a sender thread. Batch elements occupy at most
+   * 2,000 of these places, which leaves the rest for single events.
+   */
   private static final int QUEUE_CAPACITY = 3_000;
 
   private static final int BATCH_BYTES = 64 * 1024;
@@ -98,11 +102,13 @@ public final class KafkaEventPublisher implements EventPublisher {
     Map<String, Object> settings = KafkaClientSettings.of(kafka);
     settings.put(ProducerConfig.CLIENT_ID_CONFIG, "hookline-gateway");
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
-    // A replaced cluster issues old producer ids again, and would confirm our records as duplicates
-    // of another producer's without storing them. The job drops the duplicates of retries.
+    // Idempotence is off on purpose. If the Kafka cluster is replaced, the new one reuses old
+    // producer ids, and would acknowledge our records as duplicates of another producer's without
+    // storing them. The duplicates that retries cause are dropped by the job.
     settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
-    // A broker handles one request of a connection at a time, and syncs each of its batches.
-    // Records that wait here instead of in the socket go into fewer and larger batches.
+    // A broker handles one request per connection at a time, and syncs each batch to disk. More
+    // in-flight requests would only wait in the socket, whereas records that wait in the producer
+    // are combined into fewer and larger batches.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, (int) kafka.maxRecordSize().bytes());
@@ -129,9 +135,10 @@ public final class KafkaEventPublisher implements EventPublisher {
   }
 
   /**
-   * Sends a record and classifies its errors. If the callback runs before {@code send} returns, the
-   * producer has not accepted the record. After that, an error counts as a failure only if it
-   * proves that no broker has written the record.
+   * Sends a record and classifies any error. If the callback runs before {@code send} returns, the
+   * producer has not accepted the record, so the outcome is {@code Failed}. A later error is
+   * {@code Failed} only if it proves that no broker has written the record, and {@code Unknown}
+   * otherwise.
    */
   private void send(
       WebhookRecord record, long deadlineNanos, CompletableFuture<PublishOutcome> outcome) {
@@ -141,9 +148,10 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
     Thread sender = Thread.currentThread();
     try {
-      // This waits for the metadata in place of send. The callback must not wait for it.
+      // Fetch the partitions here, where blocking is allowed. The callback needs them for its error
+      // message, and must not wait for metadata.
       List<PartitionInfo> partitions = producer.partitionsFor(topic);
-      // The callback reports the same as the returned future.
+      // The returned future is not needed, because the callback gets the same result.
       var unused =
           producer.send(
               kafkaRecord(topic, record),
@@ -153,7 +161,8 @@ public final class KafkaEventPublisher implements EventPublisher {
     } catch (RuntimeException e) {
       outcome.complete(new PublishOutcome.Failed("the producer did not accept the record: " + e));
     } catch (Error e) {
-      // For example OutOfMemoryError. Without an outcome the body's memory is never released.
+      // For example OutOfMemoryError. The outcome must still be completed, because otherwise the
+      // memory reserved for the body would never be released.
       outcome.complete(new PublishOutcome.Unknown("the gateway failed to send the record: " + e));
       throw e;
     }
@@ -179,7 +188,7 @@ public final class KafkaEventPublisher implements EventPublisher {
     return neverWritten ? new PublishOutcome.Failed(reason) : new PublishOutcome.Unknown(reason);
   }
 
-  /** Names a partition, and the broker that led it when the record was sent. */
+  /** Describes a partition and its leader at the time of sending, for an error message. */
   private static String destination(int partition, List<PartitionInfo> partitions) {
     for (PartitionInfo info : partitions) {
       if (info.partition() == partition) {
@@ -194,8 +203,8 @@ public final class KafkaEventPublisher implements EventPublisher {
   }
 
   /**
-   * Returns the error of a broker that has refused a record's timestamp in the last 30 s. It does
-   * not tell whether the broker's clock or ours is the wrong one.
+   * Returns the error if a broker has refused a record's timestamp in the last 30 s. This means
+   * that the broker's clock and ours disagree, but not which of them is wrong.
    */
   public Optional<String> clockError() {
     return lastClockError

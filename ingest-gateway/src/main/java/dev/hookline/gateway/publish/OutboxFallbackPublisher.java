@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Falls back to the outbox if Kafka does not acknowledge an event within a quarter of the timeout.
- * If both store it, the job drops the duplicate.
+ * Publishes to Kafka, and falls back to the outbox if Kafka does not acknowledge an event within a
+ * quarter of the timeout. If both end up storing the event, the job drops the duplicate.
  *
- * <p>While such an event is overdue, the outbox is tried first. Otherwise each window of a batch
- * would wait for Kafka again, and the batch would miss its deadline.
+ * <p>While Kafka's acknowledgement of such an event is still outstanding, new events go to the
+ * outbox first. Otherwise each part of a large batch would wait for Kafka again, and the batch
+ * would miss its deadline.
  */
 public final class OutboxFallbackPublisher implements EventPublisher {
   private static final PublishOutcome STILL_PENDING = new PublishOutcome.Unknown("no response yet");
@@ -38,8 +39,8 @@ public final class OutboxFallbackPublisher implements EventPublisher {
     }
     boolean kafkaFirst = kafkaIsUp && lastOverdue.isDone();
     Duration fallbackDelay = timeout.dividedBy(4);
-    // A record that is still queued after this delay is dropped. A record that the producer has
-    // accepted may still be acknowledged.
+    // A record that is still in the Kafka publisher's queue after this delay is not sent. One that
+    // the producer has already accepted may still be acknowledged later.
     CompletableFuture<PublishOutcome> first =
         kafkaFirst ? kafka.publish(record, fallbackDelay) : outbox.publish(record, timeout);
     EventPublisher second = kafkaFirst ? outbox : kafka;
@@ -57,7 +58,10 @@ public final class OutboxFallbackPublisher implements EventPublisher {
             });
   }
 
-  /** Returns the first success. If there is none, an unknown outcome wins over a failure. */
+  /**
+   * Returns the first outcome that is a success. If neither succeeds, {@code Unknown} takes
+   * precedence over {@code Failed}, because the record may have been stored.
+   */
   private static CompletableFuture<PublishOutcome> firstStored(
       CompletableFuture<PublishOutcome> primary, CompletableFuture<PublishOutcome> fallback) {
     CompletableFuture<PublishOutcome> best =

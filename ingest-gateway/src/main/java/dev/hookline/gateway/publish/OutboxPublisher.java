@@ -24,7 +24,7 @@ public final class OutboxPublisher implements EventPublisher {
   private static final int QUEUE_CAPACITY = 10_000;
   private static final Duration HEALTH_CHECK_INTERVAL = Duration.ofSeconds(2);
 
-  /** By default, a broker refuses a timestamp that is further ahead of its clock. */
+  /** By default, a broker refuses a timestamp that is more than this far ahead of its clock. */
   private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
 
   private final Outbox outbox;
@@ -38,7 +38,7 @@ public final class OutboxPublisher implements EventPublisher {
   /**
    * Creates a publisher, which connects in the background.
    *
-   * @param clock gives the events their time of receipt
+   * @param clock the clock from which events get their time of receipt
    */
   public OutboxPublisher(OutboxConfig config, Clock clock) {
     this.clock = clock;
@@ -90,13 +90,13 @@ public final class OutboxPublisher implements EventPublisher {
     }
   }
 
-  /** An empty batch checks that an insert is possible. */
+  /** Inserts a batch and completes its outcomes. An empty batch serves as a health check. */
   private void write(List<Queued> batch) {
     try {
       insert(batch.stream().map(queued -> Message.of(queued.record())).toList());
       reachable = true;
       batch.forEach(queued -> queued.outcome().complete(new PublishOutcome.InOutbox()));
-    } catch (RuntimeException e) { // any exception would end the only writer
+    } catch (RuntimeException e) { // an uncaught exception would end the only writer thread
       LOG.warn("failed to insert into the outbox: {}", e.getMessage());
       reachable = false;
       batch.forEach(
@@ -107,7 +107,10 @@ public final class OutboxPublisher implements EventPublisher {
     }
   }
 
-  /** The insert is idempotent, so a broken connection costs only a second attempt. */
+  /**
+   * Inserts the messages and retries once, in case the connection was broken. The retry is safe
+   * because the insert is idempotent.
+   */
   private void insert(List<Message> messages) {
     try {
       insertIfClocksAgree(messages);
@@ -118,8 +121,9 @@ public final class OutboxPublisher implements EventPublisher {
   }
 
   /**
-   * If a broker refuses an event's timestamp, PostgreSQL's clock decides who is wrong. An event
-   * with a wrong time of receipt must not reach Kafka through the outbox.
+   * Inserts the messages unless the gateway's clock disagrees with PostgreSQL's. If a broker has
+   * refused an event's timestamp, this shows whether the gateway's clock is the wrong one. In that
+   * case, the event has a wrong time of receipt and must not reach Kafka through the outbox.
    */
   private void insertIfClocksAgree(List<Message> messages) {
     Instant theirs = outbox.database().now();
@@ -132,7 +136,7 @@ public final class OutboxPublisher implements EventPublisher {
     outbox.insert(messages);
   }
 
-  /** Does not flush, because every request has received its response by now. */
+  /** Closes the outbox without flushing, because every request has been answered by now. */
   @Override
   public void close(Duration timeout) {
     writer.interrupt();

@@ -3,8 +3,9 @@ package dev.hookline.gateway.publish;
 import java.time.Duration;
 
 /**
- * The producer's timeouts, derived from the request timeout. Blocking and delivery together are
- * shorter than it, so the outcome is known before the request times out.
+ * The producer's timeouts, derived from the timeout of an HTTP request. {@code maxBlock} and
+ * {@code delivery} add up to less than that timeout, so the producer reports its outcome before the
+ * request times out.
  *
  * @param maxBlock {@code max.block.ms}
  * @param delivery {@code delivery.timeout.ms}

@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks every two seconds whether Kafka is reachable, and reads the topic's id. No request waits
- * for a check.
+ * Checks every two seconds whether Kafka is reachable, and reads the topic's id. The checks run in
+ * the background, so requests never wait for one.
  *
- * <p>If an id was not confirmed for 10 s, it counts as unknown, because the topic may have been
- * recreated. Without an id, events are not claimed.
+ * <p>An id that has not been confirmed for 10 s counts as unknown, because the topic may have been
+ * recreated in the meantime. While the id is unknown, events are published without a claim.
  */
 public final class TopicMonitor implements AutoCloseable {
 

@@ -32,8 +32,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * A sender that a {@link SourceDescription} describes. The gateway resolves the id, the type and
- * the time, and writes them into the record. So no later step needs the description.
+ * The provider for a sender that is defined by a {@link SourceDescription}. The gateway extracts
+ * the id, the type and the time and writes them into the Kafka record, so no later step needs the
+ * description.
  */
 public class CustomProvider implements Provider {
 
@@ -89,7 +90,11 @@ public class CustomProvider implements Provider {
     return description;
   }
 
-  /** Returns false if the end of a compressed body could trade bytes with a signed value. */
+  /**
+   * Returns whether gzip bodies are accepted. They are not if the signed text has a value after the
+   * body, because bytes could then be moved between the body and that value without invalidating
+   * the signature.
+   */
   public boolean acceptsGzip() {
     return !signedText.hasValueAfterBody();
   }
@@ -143,7 +148,8 @@ public class CustomProvider implements Provider {
     if (description.usesToken()) {
       return secrets.stream().anyMatch(secret -> TokenScheme.matches(delivery.headers(), secret));
     }
-    // A form is not decoded here, because nothing has reserved the memory for that yet.
+    // Read the body as JSON even if it is a form, because the memory for decoding a form has not
+    // been reserved yet.
     Message message = message(delivery.headers(), delivery.body());
     boolean matched = false;
     for (Secret secret : secrets) {
@@ -224,14 +230,17 @@ public class CustomProvider implements Provider {
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
         /* hookId= */ "",
-        // A custom source has no delivery id, and a copy of the event id would waste disk.
+        // A custom source has no delivery id, and repeating the event id would waste disk space.
         CustomSources.isCustom(name) ? "" : givenId.orElse(""),
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields)).flatMap(this::parseTime),
         description.retriesDiffer());
   }
 
-  /** Identifies an element of a batch. An unusable id or type gets its default, and is no error. */
+  /**
+   * Identifies an element of a batch. If its id or type is unusable, the default is used instead of
+   * refusing the batch.
+   */
   public Identification.Identified identifyElement(RequestHeaders headers, byte[] element) {
     return identify(headers, element, fields(ContentType.JSON, element));
   }
@@ -246,7 +255,8 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Joins the parts that the event has. Returns empty if the first is missing, or it is no type.
+   * Joins the parts of the event type with dots, skipping missing ones. Returns empty if the first
+   * part is missing or the result is too long.
    */
   private Optional<String> readType(RequestHeaders headers, Fields fields) {
     StringJoiner joined = new StringJoiner(".");
@@ -261,11 +271,12 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Identifies a stored record again, after the description has been corrected. A record has no
-   * headers, so a type or time from a header stays as it is, and an id may have only its first part
-   * from a header: the old id, or the first part of that, is taken as its value.
+   * Identifies a stored record again, after the source's description has been corrected. The
+   * request's HTTP headers are not stored, so a type or time that comes from a header is left
+   * unchanged. Only the first part of the id may come from a header, and its value is then taken
+   * from the old id, or from the first part of the old id.
    *
-   * @return empty if the description needs another header, or the body lacks the id
+   * @return empty if the description needs any other header, or if the body lacks the id
    */
   public Optional<WebhookRecord> reidentify(WebhookRecord record) {
     if (id.parts().stream().skip(1).anyMatch(Selector::isHeader)) {
@@ -304,7 +315,8 @@ public class CustomProvider implements Provider {
     if (format == ContentType.FORM && !signedText.isDelimitedForm(delivery.body())) {
       return Optional.of("send JSON, or a form with only the percent-encoded field 'payload'");
     }
-    // If the body holds one of the two values, it fixes the other one too.
+    // The boundary between the id and the timestamp can only be ambiguous if both come from
+    // headers. If one of them is in the body, that determines the other.
     return timestamp
         .filter(selector -> selector.isHeader() && signedId.filter(Selector::isHeader).isPresent())
         .flatMap(header -> header.read(delivery.headers(), Fields::new))
@@ -328,7 +340,10 @@ public class CustomProvider implements Provider {
         .orElse(webhook.deliveryId());
   }
 
-  /** Without a type in the description, a sender need not name one: the path finds nothing. */
+  /**
+   * If the description has no type, this returns an empty path, which matches no field, so that the
+   * sender does not have to name a type.
+   */
   @Override
   public Optional<String> eventTypeField() {
     return type.isEmpty()
@@ -381,7 +396,7 @@ public class CustomProvider implements Provider {
         body);
   }
 
-  /** Reads the description's fields. A malformed body has none. */
+  /** Reads the fields that the description refers to. For a malformed body, all are absent. */
   private Fields fields(ContentType contentType, byte[] body) {
     try {
       return paths.isEmpty() ? new Fields() : FieldReader.read(contentType, body, pathTree);
