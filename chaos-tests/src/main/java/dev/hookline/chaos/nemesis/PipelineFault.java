@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The pipeline's kinds of fault. chaos-tests/README.md#faults-and-report-of-the-chaos-suite describes each one and the proof
+ * The pipeline's kinds of fault. chaos-tests/README.md#faults describes each one and the proof
  * of its effect.
  */
 public enum PipelineFault implements FaultKind {

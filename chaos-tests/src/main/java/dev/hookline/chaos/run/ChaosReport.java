@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** The result of a run. Its fields form the JSON report; see chaos-tests/README.md#faults-and-report-of-the-chaos-suite. */
+/** The result of a run. Its fields form the JSON report; see chaos-tests/README.md#the-report. */
 public final class ChaosReport {
 
   /** Maximum number of findings of one schedule. The failure dump has all findings. */

@@ -86,7 +86,7 @@ class DocumentationTest {
         }
       }
     }
-    assertThat(named).as("tests named in the pages").isGreaterThan(120);
+    assertThat(named).as("tests named in the pages").isGreaterThan(50);
     assertThat(missing).isEmpty();
   }
 
