@@ -13,8 +13,9 @@ import org.apache.flink.table.factories.DynamicTableSourceFactory;
 import org.apache.flink.table.factories.FactoryUtil;
 
 /**
- * The connector {@code hookline-clickhouse}. It validates the ClickHouse table while Flink plans an
- * INSERT, so that the statement fails instead of a job that restarts forever.
+ * The factory of the {@code hookline-clickhouse} connector. It validates the ClickHouse table while
+ * Flink plans an INSERT, so that a mistake fails the statement instead of starting a job that
+ * restarts forever.
  */
 public final class ClickHouseTableFactory
     implements DynamicTableSinkFactory, DynamicTableSourceFactory {
@@ -57,7 +58,7 @@ public final class ClickHouseTableFactory
     } catch (TargetValidationException e) {
       throw new ValidationException(e.getMessage(), e);
     } catch (IOException e) {
-      // Without its cause, because Flink's SQL client shows only the root cause.
+      // Omit the cause, because Flink's SQL client would show it instead of this message.
       throw new ValidationException(
           "the table's definition cannot be read from %s: %s. Check 'url', 'username', 'password' and 'database-name'"
               .formatted(options.connection().addresses(), e.getMessage()));

@@ -16,13 +16,17 @@ import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.factories.FactoryUtil;
 import org.apache.flink.types.RowKind;
 
-/** Adds the sink to a job. With a primary key, it first turns changes into rows with versions. */
+/**
+ * Adds the sink to a job. If the table has a primary key, the changelog is first converted to rows
+ * with a version and a deletion flag.
+ */
 record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock clock)
     implements DynamicTableSink {
   @Override
   public ChangelogMode getChangelogMode(ChangelogMode requested) {
     if (mapping.declared().hasPrimaryKey()) {
-      // Since Flink 2.1, ChangelogMode.upsert() allows deletes that have only their key.
+      // Not ChangelogMode.upsert(), because since Flink 2.1 it allows deletes that carry only the
+      // key columns.
       return ChangelogMode.newBuilder()
           .addContainedKind(RowKind.INSERT)
           .addContainedKind(RowKind.UPDATE_AFTER)
@@ -41,7 +45,7 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
   @SuppressWarnings("deprecation") // Flink 1.20 lacks the successor of getTargetColumns
   public SinkRuntimeProvider getSinkRuntimeProvider(Context context) {
     context.getTargetColumns().ifPresent(this::requireAllColumns);
-    // No lambda: in Flink 1.20, this method is not the interface's abstract method.
+    // A lambda would not work, because in Flink 1.20 this is not the interface's abstract method.
     return new DataStreamSinkProvider() {
       @Override
       public DataStreamSink<?> consumeDataStream(ProviderContext ids, DataStream<RowData> input) {
@@ -63,7 +67,10 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
     };
   }
 
-  /** Flink fills the other columns with NULL, which would replace the stored values of the key. */
+  /**
+   * Rejects an INSERT that omits columns of a table with a primary key. Flink would fill them with
+   * NULL, which would overwrite the stored values.
+   */
   private void requireAllColumns(int[][] targetColumns) {
     List<String> names = mapping.declared().type().getFieldNames();
     List<String> missing = new ArrayList<>(names);
@@ -96,8 +103,9 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
   }
 
   /**
-   * The shuffle keeps a key in one subtask. It also lets all subtasks finish together: Flink takes
-   * no checkpoint while only some subtasks with union state have finished.
+   * Adds a version and a deletion flag to each change. The keyBy sends all changes of a key to one
+   * subtask. It also makes all subtasks finish together, which matters because Flink takes no
+   * checkpoint while only some subtasks of an operator with union state have finished.
    */
   private DataStream<RowData> withVersions(
       DataStream<RowData> input, int parallelism, Context context) {

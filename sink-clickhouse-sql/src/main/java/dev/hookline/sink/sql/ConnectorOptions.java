@@ -88,7 +88,10 @@ record ConnectorOptions(ReadableConfig values) {
           REJECTED_BLOCKS,
           SERVER_SETTINGS);
 
-  /** The planner's own uids change with the query, and a restore would then lose blocks. */
+  /**
+   * Returns a stable uid for the sink. The planner's own uids change with the query, so a restore
+   * could lose the blocks in a savepoint.
+   */
   String uid() {
     return "clickhouse-"
         + values.getOptional(UID).orElse(values.get(DATABASE) + "." + values.get(TABLE));

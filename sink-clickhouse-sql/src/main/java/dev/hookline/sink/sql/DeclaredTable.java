@@ -16,9 +16,9 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.RowType.RowField;
 
 /**
- * The table of Flink's CREATE TABLE.
+ * The table as declared in Flink's CREATE TABLE.
  *
- * @param primaryKey the names of its columns; empty if rows are appended
+ * @param primaryKey the names of the primary key's columns; empty if rows are appended
  */
 record DeclaredTable(RowType type, List<String> primaryKey) {
   static DeclaredTable of(ResolvedSchema schema) {

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.apache.flink.api.java.functions.KeySelector;
 import org.apache.flink.table.data.RowData;
 
-/** Returns some columns of a row as ClickHouse stores them, which no version of Flink changes. */
+/**
+ * Uses the RowBinary encoding of some columns as a row's key. Unlike Flink's internal format, this
+ * encoding does not change between Flink versions.
+ */
 final class EncodedKeySelector implements KeySelector<RowData, String> {
   private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,10 @@ final class InvalidRowFilter extends RichFilterFunction<RowData> {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(InvalidRowFilter.class);
 
-  /** A changelog gets its version and its deletion flag later. Other sinks ignore these fields. */
+  /**
+   * Placeholders for the version and the deletion flag, which are appended only after this filter.
+   * A sink without a primary key ignores them.
+   */
   private static final RowData VERSION = GenericRowData.of(0L, false);
 
   private final RowValidator<RowData> validator;
@@ -39,7 +42,7 @@ final class InvalidRowFilter extends RichFilterFunction<RowData> {
       return true;
     } catch (InvalidRowException e) {
       skipped.inc();
-      // Only the 1st, 2nd, 4th, 8th … row, so that a broken stream cannot fill the log.
+      // Log only the 1st, 2nd, 4th, 8th … row, so that a broken stream cannot flood the log.
       if (Long.bitCount(skipped.getCount()) == 1) {
         LOG.warn("skipped invalid row number {}: {}", skipped.getCount(), e.getMessage());
       }

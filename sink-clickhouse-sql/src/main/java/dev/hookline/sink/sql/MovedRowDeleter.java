@@ -19,12 +19,13 @@ import org.apache.flink.types.RowKind;
 import org.apache.flink.util.Collector;
 
 /**
- * Deletes a key's old row if a change gives the key another position. The position consists of the
- * columns outside the primary key that ORDER BY, PARTITION BY or the sharding key uses. ClickHouse
- * replaces a row only at the same position.
+ * Deletes a key's old row when an update moves the row. A row's <em>position</em> consists of the
+ * columns outside the primary key that ORDER BY, PARTITION BY or the sharding key uses, such as
+ * {@code country} in {@code ORDER BY (country, id)}. ClickHouse replaces a row only at the same
+ * position, so the old row would otherwise remain.
  *
- * <p>The state has the position of each key that is not deleted. UPDATE_BEFORE cannot replace that
- * state: Flink sends none for a second INSERT of a key, and a join can send it after the new row.
+ * <p>The position of each live key is kept in state. UPDATE_BEFORE cannot be used instead, because
+ * Flink sends none for a second INSERT of a key, and a join can send it after the new row.
  */
 final class MovedRowDeleter extends RichFlatMapFunction<RowData, RowData> {
   private static final long serialVersionUID = 1L;
@@ -76,7 +77,7 @@ final class MovedRowDeleter extends RichFlatMapFunction<RowData, RowData> {
     if (RowVersionAppender.isRetraction(change)) {
       lastPosition.clear();
     } else {
-      // Flink may reuse the memory of the change.
+      // Copy the values, because Flink may reuse the input row's memory.
       lastPosition.update(serializer.copy(GenericRowData.of(position)));
     }
     out.collect(change);

@@ -49,7 +49,10 @@ final class RowDataMapper implements RowMapper<RowData> {
     }
   }
 
-  /** Returns the values by column, because Flink's binary rows have no readable text. */
+  /**
+   * Returns the values by column name, because Flink's binary rows have no readable {@code
+   * toString}.
+   */
   @Override
   public Object describe(RowData row) {
     Map<String, Object> values = new LinkedHashMap<>();

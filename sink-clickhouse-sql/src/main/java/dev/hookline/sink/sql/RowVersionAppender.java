@@ -14,11 +14,11 @@ import org.apache.flink.table.data.utils.JoinedRowData;
 import org.apache.flink.types.RowKind;
 
 /**
- * Appends the version and the deletion flag of ReplacingMergeTree to each change.
+ * Appends ReplacingMergeTree's version and deletion flag to each change.
  *
- * <p>A version is the time in epoch nanoseconds, so that a job without state replaces older rows.
- * It also exceeds every version that any subtask has checkpointed. So a key can move to a subtask
- * whose clock is behind.
+ * <p>The version is the current time in epoch nanoseconds, so that a job that starts without state
+ * still replaces older rows. It is also higher than every version that any subtask has
+ * checkpointed, so a key can safely move to a subtask whose clock is behind.
  */
 final class RowVersionAppender implements MapFunction<RowData, RowData>, CheckpointedFunction {
   private static final long serialVersionUID = 1L;
@@ -33,7 +33,10 @@ final class RowVersionAppender implements MapFunction<RowData, RowData>, Checkpo
     this.clock = clock;
   }
 
-  /** After a filter, Flink sends UPDATE_BEFORE even to a sink that has not asked for it. */
+  /**
+   * Whether a change deletes its row. That includes UPDATE_BEFORE, which Flink sends after a filter
+   * even to a sink that has not asked for it.
+   */
   static boolean isRetraction(RowData change) {
     return change.getRowKind() == RowKind.DELETE || change.getRowKind() == RowKind.UPDATE_BEFORE;
   }

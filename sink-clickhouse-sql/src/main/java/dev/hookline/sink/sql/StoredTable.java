@@ -36,7 +36,10 @@ record StoredTable(
     List<String> keyColumns,
     boolean hasRandomShards,
     ZoneId serverZone) {
-  /** A replicated table has its path and its replica's name before the two columns. */
+  /**
+   * Matches ReplacingMergeTree(version, is_deleted). In a replicated table, the Keeper path and the
+   * replica name precede the two columns.
+   */
   private static final Pattern WITH_DELETES =
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*`?([^',`)]+)`?, `?([^',`)]+)`?\\)");
 

@@ -18,12 +18,15 @@ import org.apache.flink.table.types.logical.RowType;
 import org.apache.flink.table.types.logical.RowType.RowField;
 
 /**
- * Matches the columns and keys of Flink's table with those of ClickHouse's table, by name.
+ * Matches the columns and keys of the Flink table with those of the ClickHouse table, by name.
  *
- * @param partitionColumn stands for the table's PARTITION BY; written only if the table has it
+ * @param partitionColumn the column whose value identifies a row's partition; written only if the
+ *     ClickHouse table has it
  */
 record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String> partitionColumn) {
-  /** Validates what the sink cannot: Flink's types and the primary key. */
+  /**
+   * Validates the Flink types and the primary key, which the sink's own check does not know about.
+   */
   void validate() throws TargetValidationException {
     List<String> problems = new ArrayList<>();
     if (stored.types().isEmpty()) {
@@ -143,7 +146,10 @@ record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String>
     return builder.schema(row.schema()).rowMapper(row).build();
   }
 
-  /** The columns are sorted by name, so that the state survives another order in Flink's table. */
+  /**
+   * Returns a mapper for the primary key. Its columns are sorted by name, so that keyed state stays
+   * valid if the Flink table lists them in another order.
+   */
   RowDataMapper primaryKey() {
     return mapper(declared.primaryKey().stream().sorted().toList());
   }

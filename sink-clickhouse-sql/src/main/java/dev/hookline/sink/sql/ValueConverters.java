@@ -37,7 +37,10 @@ record ValueConverters(ZoneId serverZone) {
   private static final String INTEGER = "U?Int\\d+";
   private static final String DATE_TIME = "DateTime|DateTime64";
 
-  /** Returns a getter that sees a null even in a NOT NULL field, instead of reading a zero. */
+  /**
+   * Returns a getter that reports a null even in a NOT NULL field, where Flink's own getter would
+   * read a zero.
+   */
   static FieldGetter getter(RowType type, int index) {
     return RowData.createFieldGetter(type.getTypeAt(index).copy(true), index);
   }
@@ -90,19 +93,25 @@ record ValueConverters(ZoneId serverZone) {
     return switch (to.name()) {
       case "String" -> value -> textOrBytes((StringData) value);
       case "UUID" -> value -> uuid(value.toString());
-      // Unlike Java's own parser, this one never asks a name server.
+      // Unlike Java's own parser, Guava's never does a DNS lookup.
       case "IPv4", "IPv6" -> value -> InetAddresses.forString(value.toString());
       default -> into(to, "FixedString|Enum8|Enum16|JSON", Object::toString);
     };
   }
 
-  /** Returns the form that the value already has, because Flink's conversion is slow. */
+  /**
+   * Returns a String or bytes, whichever the value already holds, because Flink's conversion
+   * between them is slow.
+   */
   private static Object textOrBytes(StringData value) {
     boolean isText = value instanceof BinaryStringData lazy && lazy.getBinarySection() == null;
     return isText ? value.toString() : value.toBytes();
   }
 
-  /** Java's parser also accepts groups that are too short or too long, and changes their digits. */
+  /**
+   * Parses a UUID strictly. {@code UUID.fromString} also accepts groups that are too short or too
+   * long, and silently changes their digits.
+   */
   private static UUID uuid(String text) {
     UUID uuid = UUID.fromString(text);
     if (!uuid.toString().equalsIgnoreCase(text)) {
@@ -111,7 +120,10 @@ record ValueConverters(ZoneId serverZone) {
     return uuid;
   }
 
-  /** A TIMESTAMP has no zone. In the column's zone, ClickHouse shows the same text as Flink. */
+  /**
+   * Interprets a TIMESTAMP, which has no time zone, in the column's zone, so that ClickHouse
+   * displays the same local time as Flink.
+   */
   private UnaryOperator<Object> localTimestamp(ParsedType to) {
     require(to.name().matches(DATE_TIME));
     ZoneId zone =

@@ -8,7 +8,7 @@ import org.apache.flink.api.connector.sink2.SinkWriter;
 import org.apache.flink.api.connector.sink2.WriterInitContext;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
 
-/** {@link DeliveryMode#AT_LEAST_ONCE}: the writer inserts blocks. */
+/** The sink for {@link DeliveryMode#AT_LEAST_ONCE}, whose writer inserts the blocks itself. */
 record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T> {
 
   @Override

@@ -3,11 +3,11 @@ package dev.hookline.sink.clickhouse;
 import java.io.IOException;
 
 /**
- * Thrown if the server rejects a block or the retry budget is exhausted. The job fails, and no row
+ * Thrown if the server rejects a block, or if the retry budget runs out. The job fails, but no row
  * is lost.
  *
- * <p>The message is one line, and the exception is the root cause of the job's failure. The
- * client's exception is attached as a suppressed one.
+ * <p>The message is a single line. The client's exception is attached as a suppressed exception
+ * instead of a cause, so that Flink shows this one as the root cause of the failure.
  */
 public final class BlockNotWrittenException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -26,7 +26,7 @@ public final class BlockNotWrittenException extends IOException {
     this.code = code;
   }
 
-  /** The server's error code; 0 if there is none. */
+  /** Returns ClickHouse's error code, or 0 if the server sent none. */
   public int code() {
     return code;
   }

@@ -6,20 +6,21 @@ import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
 
 /**
- * Writes a stream into a ClickHouse table.
+ * A Flink sink that writes a stream into a ClickHouse table. Create one with {@link #builder()}.
  *
- * <p>The sink batches rows into blocks of one partition. It then seals each block: the block is
- * compressed, gets a deduplication token and never changes again. A retry sends the same bytes with
- * the same token, so the server can discard a duplicate.
+ * <p>The sink batches rows into <em>blocks</em>, each of which is one insert into one partition. A
+ * finished block is <em>sealed</em>: its compressed bytes and its deduplication token never change
+ * again. A retry is therefore identical to the first attempt, and the server can discard it as a
+ * duplicate.
  *
- * <p>The table needs a column {@code ingest_block UUID} and a deduplication window. On startup the
+ * <p>The table needs an {@code ingest_block UUID} column and a deduplication window. On startup the
  * sink validates the table, its materialized views and the user's profile. If they do not support
  * the {@link DeliveryMode}, the job fails with a message that says how to fix them.
  *
  * @param <T> the stream's type
  */
-// One class per delivery mode: Flink adds a commit step for each sink that implements
-// SupportsCommitter.
+// Each delivery mode has its own class, because Flink adds a commit step to every sink that
+// implements SupportsCommitter.
 public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSink, ExactlyOnceSink {
   /** Returns a builder with default settings. */
   static <T> ClickHouseSinkBuilder<T> builder() {
@@ -27,8 +28,8 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
   }
 
   /**
-   * A function that sends rows which the table cannot hold to the side output {@link
-   * ClickHouseSinkBuilder#invalidRowOutput}:
+   * Returns a function that passes valid values on, and sends those that do not fit the table to
+   * the side output set with {@link ClickHouseSinkBuilder#invalidRowOutput}:
    *
    * <pre>{@code
    * SingleOutputStreamOperator<Order> valid = orders.process(sink.validation());
@@ -36,28 +37,34 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
    * valid.getSideOutput(INVALID).sinkTo(…);
    * }</pre>
    *
-   * <p>It encodes each row, and the sink does so again. If the row mapper throws any exception
-   * other than {@link InvalidRowException}, the job fails.
+   * <p>The function validates a value by encoding it, so each row is encoded twice. If the row
+   * mapper throws anything other than {@link InvalidRowException}, the job fails.
    *
-   * @throws IllegalStateException if the sink has no such side output
+   * @throws IllegalStateException if the sink was built without {@code invalidRowOutput}
    */
   ProcessFunction<T, T> validation();
 
-  /** Returns a new validator with this sink's schema and limits, for use in any other function. */
+  /**
+   * Returns a new validator with this sink's schema and maximum row size, for use in a function of
+   * your own.
+   */
   RowValidator<T> validator();
 
   /**
-   * Validates the table, its views and the user now, as each task does on startup.
+   * Connects to the server and validates the table, its views and the user's profile, as each task
+   * does on startup.
    *
    * @throws TargetValidationException with all validation errors
-   * @throws IOException if the server does not respond within the retry budget
+   * @throws IOException if the server rejects a query, or does not respond within the retry budget
    */
   void validateTarget() throws IOException, InterruptedException;
 
   /**
-   * Asks the server which views outside {@link ClickHouseSinkBuilder#strictViews} may be inexact.
+   * Queries the server for materialized views that may count rows twice or miss them. Only the
+   * views outside {@link ClickHouseSinkBuilder#strictViews} are examined, because the others are
+   * validated on startup.
    *
-   * @return one message for each view, with its name and the reason
+   * @return one message for each such view, with its name and the reason; empty if there is none
    * @throws IOException if a query fails; it is not retried
    */
   List<String> inexactViews() throws IOException, InterruptedException;

@@ -20,8 +20,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Builds a {@link ClickHouseSink}. Endpoint, table, mapping (or schema and row mapper) and delivery
- * mode are required. Every other option has a default.
+ * Builds a {@link ClickHouseSink}. You must set {@link #endpoint}, {@link #table}, {@link
+ * #deliveryMode}, and either {@link #mapping} or both {@link #schema} and {@link #rowMapper}. All
+ * other settings are optional.
  *
  * @param <T> the stream's type
  */
@@ -54,47 +55,48 @@ public final class ClickHouseSinkBuilder<T> {
   ClickHouseSinkBuilder() {}
 
   /**
-   * Sets the URL of the server's HTTP interface, such as {@code http://127.0.0.1:8123} or {@code
-   * https://clickhouse.example.com:8443}.
+   * Sets the URL of the server's HTTP interface, including the port, such as {@code
+   * http://127.0.0.1:8123} or {@code https://clickhouse.example.com:8443}.
    *
-   * <p>Separate the replicas of a replicated table with commas. The sink uses one of them until it
-   * fails. For a Distributed table, list all shards in the cluster's order, separated by
-   * semicolons: {@code http://a1:8123,http://a2:8123;http://b1:8123,http://b2:8123}.
+   * <p>For a replicated table, list the replicas separated by commas. The sink uses one replica
+   * until a request fails, and then the next. For a Distributed table, list all shards in the order
+   * of {@code system.clusters}, separated by semicolons: {@code
+   * http://a1:8123,http://a2:8123;http://b1:8123,http://b2:8123}.
    */
   public ClickHouseSinkBuilder<T> endpoint(String endpoint) {
     this.endpoint = endpoint;
     return this;
   }
 
-  /** Sets the ClickHouse user; default {@code default}. */
+  /** Sets the ClickHouse user, which is {@code default} unless set. */
   public ClickHouseSinkBuilder<T> user(String user) {
     this.user = user;
     return this;
   }
 
-  /** Sets the user's password; default none. It is never logged. */
+  /** Sets the user's password, which is empty by default. It is never logged. */
   public ClickHouseSinkBuilder<T> password(String password) {
     this.password = new HiddenPassword(password);
     return this;
   }
 
   /**
-   * Trusts only this CA certificate for https; by default the JVM's trust store is used.
+   * Sets the only CA certificate to trust for HTTPS. By default the JVM's trust store is used.
    *
-   * @param path the path of a PEM file on every TaskManager
+   * @param path the path of a PEM file, which must exist on every TaskManager
    */
   public ClickHouseSinkBuilder<T> caCertificate(String path) {
     this.caCertificate = path;
     return this;
   }
 
-  /** Sets the target table's database; default {@code default}. */
+  /** Sets the database of the target table, which is {@code default} unless set. */
   public ClickHouseSinkBuilder<T> database(String database) {
     this.database = database;
     return this;
   }
 
-  /** Sets the target table. */
+  /** Sets the name of the target table, without its database. */
   public ClickHouseSinkBuilder<T> table(String table) {
     this.table = table;
     return this;
@@ -113,7 +115,7 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets schema and row mapper from the components of a record.
+   * Sets both the schema and the row mapper from the components of a Java record.
    *
    * @throws IllegalArgumentException if a component has no ClickHouse type
    */
@@ -122,11 +124,12 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Declares how the table is partitioned. By default the sink reads the key from the table, and
-   * refuses an expression that it cannot compute.
+   * Tells the sink how to compute the partition of a row. You need this only if the sink cannot
+   * evaluate the table's PARTITION BY itself, as with {@code id % 4}.
    *
-   * @param expression the table's PARTITION BY; validated against the server on startup
-   * @param key must differ for rows of different partitions
+   * @param expression the table's PARTITION BY, which is compared with the server's on startup
+   * @param key must return different keys for rows of different partitions
+   * @throws IllegalArgumentException if the expression is blank
    */
   public ClickHouseSinkBuilder<T> partitionedBy(String expression, PartitionKey<T> key) {
     if (expression.isBlank()) {
@@ -137,7 +140,7 @@ public final class ClickHouseSinkBuilder<T> {
     return this;
   }
 
-  /** Declares that the table has no PARTITION BY. */
+  /** Declares that the table has no PARTITION BY, which is validated on startup. */
   public ClickHouseSinkBuilder<T> unpartitioned() {
     this.partitionExpression = "";
     this.partitionKey = value -> "";
@@ -151,9 +154,11 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Validates only these materialized views of the table's database on startup; by default all
-   * views. Any other view may count a block twice or miss it: see {@link
-   * ClickHouseSink#inexactViews()}.
+   * Limits the validation on startup to these materialized views. By default all views are
+   * validated. Any other view may count a block twice or miss it, which {@link
+   * ClickHouseSink#inexactViews()} reports.
+   *
+   * @param names views in the table's database, without the database name
    */
   public ClickHouseSinkBuilder<T> strictViews(Set<String> names) {
     this.strictViews = Set.copyOf(names);
@@ -161,8 +166,8 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets a side output for invalid rows; by default an invalid row fails the job. The stream must
-   * pass through {@link ClickHouseSink#validation()} before the sink.
+   * Sets a side output for invalid rows, which otherwise fail the job. The stream must then pass
+   * through {@link ClickHouseSink#validation()} before it reaches the sink.
    */
   public ClickHouseSinkBuilder<T> invalidRowOutput(OutputTag<InvalidRow<T>> tag) {
     this.invalidRows = Objects.requireNonNull(tag, "tag");
@@ -170,26 +175,28 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Saves blocks that the server rejects in this directory; by default they are not saved. An
-   * operator needs it to skip such a block.
+   * Sets a directory in which to save the blocks that the server rejects. By default they are not
+   * saved, and an operator then cannot skip such a block.
    *
-   * @param directory path or URI of a file system that Flink supports
+   * @param directory a path or URI in a file system that Flink supports
    */
   public ClickHouseSinkBuilder<T> rejectedBlocksDirectory(String directory) {
     this.rejectedBlocksDirectory = directory;
     return this;
   }
 
-  /** Sets the maximum number of rows in a block; default 50,000. */
+  /** Sets the maximum number of rows in a block, from 1 to 1,048,449. The default is 50,000. */
   public ClickHouseSinkBuilder<T> maxBlockRows(int maxBlockRows) {
     this.maxBlockRows = maxBlockRows;
     return this;
   }
 
   /**
-   * Sets the maximum uncompressed size of a block, and so of a row; default 8,000,000. All open
-   * blocks of a subtask together may hold twice as much after compression. A block is also sealed
-   * at 8,000,000 compressed bytes.
+   * Sets the maximum uncompressed size of a block in bytes, which also limits the size of a row.
+   * The range is 1,024 to 268,402,944, and the default is 8,000,000.
+   *
+   * <p>A block is sealed earlier if it reaches 8,000,000 compressed bytes. If all open blocks of a
+   * subtask together exceed twice this setting after compression, the largest is sealed.
    */
   public ClickHouseSinkBuilder<T> maxBlockBytes(int maxBlockBytes) {
     this.maxBlockBytes = maxBlockBytes;
@@ -197,8 +204,8 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets the maximum time that a row is buffered between checkpoints; default 1 s. Applies to
-   * {@link DeliveryMode#AT_LEAST_ONCE}.
+   * Sets the maximum time for which a row is buffered between checkpoints. The default is 1 s.
+   * Applies only to {@link DeliveryMode#AT_LEAST_ONCE}.
    */
   public ClickHouseSinkBuilder<T> flushInterval(Duration flushInterval) {
     this.flushInterval = flushInterval;
@@ -206,10 +213,13 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets how many uncommitted compressed bytes a subtask keeps in memory and in its checkpoints;
-   * default 24,000,000, of which each checkpoint gets half. Applies to {@link
-   * DeliveryMode#EXACTLY_ONCE}. Further blocks go to files in {@link #blocksDirectory}. During a
-   * checkpoint these bytes need about four times their size in TaskManager heap.
+   * Sets how many compressed bytes of uncommitted blocks a subtask keeps in memory, and so in
+   * Flink's checkpoints. Further blocks go to files in {@link #blocksDirectory}. The default is
+   * 24,000,000, of which a single checkpoint may use half. Applies only to {@link
+   * DeliveryMode#EXACTLY_ONCE}.
+   *
+   * <p>Allow about four times this size in TaskManager heap, because Flink copies the blocks during
+   * a checkpoint.
    */
   public ClickHouseSinkBuilder<T> maxUncommittedBytes(long maxUncommittedBytes) {
     this.maxUncommittedBytes = maxUncommittedBytes;
@@ -217,11 +227,11 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets the directory for uncommitted blocks beyond {@link #maxUncommittedBytes}; by default
-   * {@code clickhouse-blocks} in {@code execution.checkpointing.dir}. A checkpoint or savepoint has
-   * only the paths of these files, so the directory must be as durable as the checkpoints.
+   * Sets the directory for uncommitted blocks that exceed {@link #maxUncommittedBytes}. The default
+   * is {@code clickhouse-blocks} in {@code execution.checkpointing.dir}. A checkpoint or savepoint
+   * stores only the paths of these files, so the directory must be as durable as the checkpoints.
    *
-   * @param directory path or URI of a file system that Flink supports, the same on all TaskManagers
+   * @param directory a path or URI in a file system that Flink supports, shared by all TaskManagers
    */
   public ClickHouseSinkBuilder<T> blocksDirectory(String directory) {
     this.blocksDirectory = directory;
@@ -229,9 +239,9 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets how many bytes a subtask may keep in {@link #blocksDirectory}; default 10,000,000,000. The
-   * job fails if it needs more. It needs the compressed rows of about three checkpoint intervals,
-   * or all rows if it takes no checkpoints.
+   * Sets how many bytes a subtask may keep in {@link #blocksDirectory} before the job fails. The
+   * default is 10,000,000,000. Allow for the compressed rows of about three checkpoint intervals,
+   * or for all rows if the job takes no checkpoints.
    */
   public ClickHouseSinkBuilder<T> maxBlockFilesBytes(long maxBlockFilesBytes) {
     this.maxBlockFilesBytes = maxBlockFilesBytes;
@@ -239,9 +249,11 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets the number of connections over which a subtask commits, 1 to 8; default 1. Applies to
-   * {@link DeliveryMode#EXACTLY_ONCE}. With more than one, blocks may arrive out of order. If the
-   * stream updates rows, the table's ReplacingMergeTree then needs a version column.
+   * Sets the number of connections over which a subtask inserts its blocks, from 1 to 8. The
+   * default is 1. Applies only to {@link DeliveryMode#EXACTLY_ONCE}.
+   *
+   * <p>With more than one connection, blocks can arrive out of order, so a stream that updates rows
+   * needs a ReplacingMergeTree with a version column.
    */
   public ClickHouseSinkBuilder<T> parallelInserts(int parallelInserts) {
     this.parallelInserts = parallelInserts;
@@ -249,25 +261,30 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Sets how long the sink retries before the job fails; default 60 s. No row is lost: the job
-   * restarts and retries. In {@link DeliveryMode#EXACTLY_ONCE} all blocks of a checkpoint share one
-   * budget. The next checkpoint waits for them, so the budget must be below the job's checkpoint
-   * timeout.
+   * Sets how long the sink retries failed requests before it fails the job. The default is 60 s. No
+   * row is lost in that case, because the job tries again after its restart.
+   *
+   * <p>With {@link DeliveryMode#EXACTLY_ONCE}, the blocks of a checkpoint share one budget. The
+   * next checkpoint waits for them, so keep the budget below the job's checkpoint timeout.
    */
   public ClickHouseSinkBuilder<T> retryBudget(Duration retryBudget) {
     this.retryBudget = retryBudget;
     return this;
   }
 
-  /** Sets the timeout of one request, including the table's materialized views; default 20 s. */
+  /**
+   * Sets the timeout of one request, which for an insert includes the time that the materialized
+   * views take. The default is 20 s.
+   */
   public ClickHouseSinkBuilder<T> requestTimeout(Duration requestTimeout) {
     this.requestTimeout = requestTimeout;
     return this;
   }
 
   /**
-   * Adds a ClickHouse setting to every insert, such as {@code insert_quorum}. {@link #build()}
-   * rejects the settings that the delivery guarantee depends on.
+   * Adds a ClickHouse setting to every insert, such as {@code insert_quorum}. If the delivery
+   * guarantee depends on the setting, as it does on {@code async_insert}, {@link #build()} rejects
+   * it.
    */
   public ClickHouseSinkBuilder<T> serverSetting(String name, String value) {
     serverSettings.put(name, value);
@@ -275,10 +292,11 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Builds the sink.
+   * Builds the sink, without connecting to the server.
    *
-   * @throws IllegalArgumentException for a value out of range or a reserved server setting
-   * @throws NullPointerException naming a required setting that is missing
+   * @throws IllegalArgumentException if a value is malformed or out of range, or a server setting
+   *     is reserved
+   * @throws NullPointerException if a required setting is missing; the message names it
    */
   public ClickHouseSink<T> build() {
     Objects.requireNonNull(

@@ -5,13 +5,14 @@ import java.io.Serializable;
 import java.util.Objects;
 
 /**
- * A column of the table.
+ * A column that the sink writes.
  *
- * @param type its ClickHouse type in the server's notation, such as {@code DateTime64(3, 'UTC')}
+ * @param type the ClickHouse type, formatted as the server prints it, such as {@code DateTime64(3,
+ *     'UTC')}
  */
 public record Column(String name, String type) implements Serializable {
 
-  /** Normalizes the type to the server's notation. */
+  /** Validates the type, and formats it as the server prints it. */
   public Column {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(type, "type");
@@ -28,9 +29,9 @@ public record Column(String name, String type) implements Serializable {
   /**
    * Creates a column.
    *
-   * @param type in any notation that ClickHouse accepts
-   * @throws IllegalArgumentException if the sink does not support the type; the message lists the
-   *     supported ones
+   * @param type a ClickHouse type, such as {@code Nullable(String)} or {@code Decimal64(2)}
+   * @throws IllegalArgumentException if the name is blank, or the type is malformed or not
+   *     supported; in the last case the message lists the supported types
    */
   public static Column of(String name, String type) {
     return new Column(name, type);

@@ -27,10 +27,10 @@ import org.apache.flink.streaming.api.functions.ProcessFunction;
 import org.apache.flink.streaming.api.functions.sink.filesystem.bucketassigners.SimpleVersionedStringSerializer;
 
 /**
- * {@link DeliveryMode#EXACTLY_ONCE}: the writer seals blocks, which are the committables. Once
- * their checkpoint has completed, the committer inserts them.
+ * The sink for {@link DeliveryMode#EXACTLY_ONCE}. The writer seals blocks and emits them as
+ * committables, and the committer inserts them once their checkpoint has completed.
  *
- * @param id connects writer and committer; not part of any state
+ * @param id lets the writer and the committer find each other at runtime; not stored in state
  * @param checkpoints set while Flink builds the job graph, before it serializes the sink
  */
 record ExactlyOnceSink<T>(

@@ -15,11 +15,12 @@ public final class InvalidRowException extends RuntimeException {
   private final String reason;
 
   /**
-   * Reports an invalid value in a column. The message truncates value and row.
+   * Reports a value that is invalid for its column. A long value or row is truncated in the
+   * message.
    *
    * @param type the column's ClickHouse type
-   * @param value may be null
-   * @param row the stream's value
+   * @param value the invalid value, which may be null
+   * @param row the stream element that contains the value
    */
   public InvalidRowException(String column, String type, Object value, String reason, Object row) {
     this(
@@ -30,11 +31,11 @@ public final class InvalidRowException extends RuntimeException {
   }
 
   /**
-   * Reports a row that is too large. The message truncates the row.
+   * Reports a row that is too large for a block. A long row is truncated in the message.
    *
-   * @param bytes the encoded size
-   * @param limit the largest size that fits into a block
-   * @param row the stream's value
+   * @param bytes the size of the encoded row
+   * @param limit the size in bytes of the largest row that fits into a block
+   * @param row the stream element
    */
   public InvalidRowException(long bytes, long limit, Object row) {
     this(
@@ -50,12 +51,12 @@ public final class InvalidRowException extends RuntimeException {
     this.reason = reason;
   }
 
-  /** The message without the row. */
+  /** Returns the message without the description of the row at its end. */
   public String reason() {
     return reason;
   }
 
-  /** The column with the invalid value; empty if the whole row is too large. */
+  /** Returns the name of the column with the invalid value; empty if the whole row is too large. */
   public String column() {
     return column;
   }
@@ -71,7 +72,7 @@ public final class InvalidRowException extends RuntimeException {
     return text.length() <= limit ? shown : shown + " (" + text.length() + " characters)";
   }
 
-  /** Replaces bytes with their text, also in lists and maps. */
+  /** Decodes byte arrays as UTF-8 for the message, including those inside lists and maps. */
   private static Object readable(Object value) {
     if (value instanceof byte[] bytes) {
       return new String(bytes, StandardCharsets.UTF_8);

@@ -11,8 +11,9 @@ import java.io.Serializable;
 public interface PartitionKey<T> extends Serializable {
 
   /**
-   * Returns a key with equals and hashCode, such as {@code 202511} for {@code toYYYYMM(…)}. Rows of
-   * different partitions must have different keys.
+   * Returns the partition key of a value, such as {@code 202511} for {@code toYYYYMM(…)}. The key
+   * must implement {@code equals} and {@code hashCode}, and must differ for rows of different
+   * partitions.
    */
   Object of(T value);
 }

@@ -12,11 +12,11 @@ import java.util.Map;
 /**
  * Derives the schema and the row mapper from the components of a Java record. Immutable.
  *
- * <p>Each component is a column, named in snake_case. The components of a nested record are columns
- * too, without a prefix. JSpecify's {@code @Nullable} makes a column Nullable. The sink's README
- * lists the default types.
+ * <p>Each component becomes a column with its name in snake_case, so {@code String customerId}
+ * becomes {@code customer_id String}. A nested record is flattened without a prefix, and JSpecify's
+ * {@code @Nullable} makes a column Nullable. The sink's reference lists the default types.
  *
- * @param <R> the record
+ * @param <R> the record type
  */
 public final class RecordMapping<R> implements Serializable {
   private static final long serialVersionUID = 1L;
@@ -42,8 +42,9 @@ public final class RecordMapping<R> implements Serializable {
   }
 
   /**
-   * Returns a mapping that uses a ClickHouse type for all values of a Java type, also in lists and
-   * maps. A primitive and its wrapper are one type.
+   * Returns a copy of this mapping that uses the given ClickHouse type for every value of a Java
+   * type, including the elements of collections and maps. A primitive type and its wrapper count as
+   * the same type.
    */
   public RecordMapping<R> withType(Class<?> javaType, String clickHouseType) {
     Map<Class<?>, String> types = new HashMap<>(byJavaType);
@@ -52,9 +53,10 @@ public final class RecordMapping<R> implements Serializable {
   }
 
   /**
-   * Returns a mapping with another type for one column.
+   * Returns a copy of this mapping with a different type for one column.
    *
-   * @param clickHouseType the whole type, including any {@code Nullable} or {@code Array}
+   * @param column the column's name, in snake_case
+   * @param clickHouseType the complete type, including any {@code Nullable} or {@code Array}
    * @throws IllegalArgumentException if the record has no such column
    */
   public RecordMapping<R> withColumnType(String column, String clickHouseType) {
@@ -83,7 +85,7 @@ public final class RecordMapping<R> implements Serializable {
     }
   }
 
-  /** Returns the mapper for {@link #schema()}. */
+  /** Returns a row mapper that writes the columns of {@link #schema()}. */
   public RowMapper<R> rowMapper() {
     return new RecordFieldWriter<>(type);
   }

@@ -11,12 +11,15 @@ import java.io.Serializable;
 public interface RowMapper<T> extends Serializable {
 
   /**
-   * Sets every column of the {@link TableSchema} once, in its order. The row must depend on the
-   * value alone, because it is mapped again after a restart.
+   * Sets every column of the {@link TableSchema} exactly once, in the schema's order. The result
+   * must depend only on the value, because the value may be mapped again after a restart.
    */
   void map(T value, RowWriter row);
 
-  /** Returns what an {@link InvalidRowException} shows for a value; by default the value itself. */
+  /**
+   * Returns the object that represents a value in the message of an {@link InvalidRowException}. By
+   * default this is the value itself.
+   */
   default Object describe(T value) {
     return value;
   }

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a value fits its columns and a block, without a server. It uses the sink's encoder,
- * so both agree on what is valid. Not thread-safe.
+ * Checks that a value fits the column types and the maximum block size, without contacting a
+ * server. It uses the same encoder as the sink, so the two agree on what is valid. Not thread-safe.
  *
  * @param <T> the stream's type
  */
@@ -35,7 +35,7 @@ public final class RowValidator<T> implements Serializable {
   }
 
   /**
-   * Encodes a value and discards the row.
+   * Validates a value by encoding it.
    *
    * @throws InvalidRowException if a column cannot hold its value, or the row is too large
    */
@@ -44,10 +44,11 @@ public final class RowValidator<T> implements Serializable {
   }
 
   /**
-   * Validates a value and returns its row, for {@link RowWriter#encodedRow}. The sink then need not
-   * encode the value again.
+   * Validates a value and returns its row in RowBinary format. A sink with the same schema and the
+   * mapper {@code (bytes, row) -> row.encodedRow(bytes)} writes these bytes without encoding the
+   * value again.
    *
-   * @throws InvalidRowException as {@link #validate}
+   * @throws InvalidRowException if a column cannot hold its value, or the row is too large
    */
   public byte[] encode(T value) {
     RowBuffer row = validRow(value);

@@ -10,73 +10,81 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Writes the values of a row, in the order of the {@link TableSchema}.
+ * Receives the values of one row from a {@link RowMapper}, in the order of the {@link TableSchema}.
  *
- * <p>All methods throw {@link InvalidRowException} if the value is invalid for the column, and
- * {@link IllegalStateException} if the column is not the next one in the schema. Only Nullable
- * columns accept {@code null}.
+ * <p>Each method that takes a column name returns this writer. It throws {@link
+ * InvalidRowException} if the value is invalid for the column, and {@link IllegalStateException} if
+ * the column is not the next one in the schema. Only Nullable columns accept {@code null}.
  */
 public interface RowWriter {
 
-  /** For String, FixedString, JSON and Enum columns; an enum value by its name. */
+  /** Sets a String, FixedString, JSON or Enum column. An Enum value is given by its name. */
   RowWriter string(String column, String value);
 
   /**
-   * For Int8 to Int256, UInt8 to UInt256 and Decimal columns; see {@link #value} for BigInteger.
+   * Sets an integer column of any width, or a Decimal column. For a BigInteger, use {@link #value}.
    */
   RowWriter integer(String column, long value);
 
   /**
-   * For Decimal columns. The value is not rounded: more digits than the column has are an error.
+   * Sets a Decimal column. The value is never rounded, so it is invalid if it has more digits than
+   * the column.
    */
   RowWriter decimal(String column, BigDecimal value);
 
-  /** For Float64 columns, and for Float32 columns with rounding. */
+  /** Sets a Float64 column, or a Float32 column with rounding. */
   RowWriter float64(String column, double value);
 
-  /** For Float32 and Float64 columns. */
+  /** Sets a Float32 or Float64 column. */
   RowWriter float32(String column, float value);
 
-  /** For Bool columns. */
+  /** Sets a Bool column. */
   RowWriter bool(String column, boolean value);
 
-  /** For UUID columns. */
+  /** Sets a UUID column. */
   RowWriter uuid(String column, UUID value);
 
-  /** For IPv4 and IPv6 columns. An IPv6 column stores an IPv4 address as {@code ::ffff:a.b.c.d}. */
+  /**
+   * Sets an IPv4 or IPv6 column. An IPv6 column stores an IPv4 address as {@code ::ffff:a.b.c.d}.
+   */
   RowWriter address(String column, InetAddress value);
 
-  /** For DateTime64 and DateTime columns. Digits beyond the column's precision are truncated. */
+  /** Sets a DateTime or DateTime64 column, and truncates digits beyond its precision. */
   RowWriter timestamp(String column, Instant value);
 
-  /** For DateTime64 and DateTime columns, in epoch millis. */
+  /** Sets a DateTime or DateTime64 column from milliseconds since the epoch. */
   RowWriter timestampMillis(String column, long epochMillis);
 
-  /** For Date and Date32 columns. */
+  /** Sets a Date or Date32 column. */
   RowWriter date(String column, LocalDate value);
 
-  /** For Map columns. */
+  /** Sets a Map column. */
   RowWriter map(String column, Map<?, ?> value);
 
-  /** For Array columns, and for Nested columns with a list for each nested row. */
+  /** Sets an Array column, or a Nested column from one list for each nested row. */
   RowWriter array(String column, Collection<?> value);
 
-  /** For Tuple columns, with one value for each element. */
+  /** Sets a Tuple column from a list with one value for each element. */
   RowWriter tuple(String column, List<?> value);
 
   /**
-   * Any value, by its Java type: the types of the other methods; BigInteger for integers; byte[]
-   * for String and FixedString; OffsetDateTime and ZonedDateTime for DateTime and DateTime64;
-   * LocalTime for Time and Time64; a Java enum by its name; null. The elements of lists and maps
-   * follow the same rule.
+   * Sets a column of any type. Besides null and the Java types of the other methods, it accepts
+   * BigInteger for integers, byte[] for String and FixedString, OffsetDateTime and ZonedDateTime
+   * for DateTime and DateTime64, LocalTime for Time and Time64, and a Java enum for String and
+   * Enum. The same types are accepted inside collections and maps.
    */
   RowWriter value(String column, Object value);
 
   /**
-   * Sets all columns at once. The bytes are not validated again, so they must come from {@link
-   * RowValidator#encode} with the same schema. Do not keep them in state: a schema can change.
+   * Sets all columns at once from an encoded row. The bytes are not validated again, so they must
+   * come from {@link RowValidator#encode} with the same schema. Do not keep them in Flink state,
+   * because the schema may have changed when the state is restored.
    *
-   * @throws IllegalStateException if a column is already set
+   * <p>The sink cannot read columns from such a row, so a partitioned table needs {@link
+   * ClickHouseSinkBuilder#partitionedBy}, and a table with several shards needs {@code rand()} as
+   * its sharding key.
+   *
+   * @throws IllegalStateException if a column has already been set
    */
   default void encodedRow(byte[] row) {
     throw new UnsupportedOperationException("only the sink's own writer accepts encoded rows");

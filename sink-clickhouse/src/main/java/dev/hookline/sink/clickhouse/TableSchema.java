@@ -17,7 +17,7 @@ public record TableSchema(List<Column> columns) implements Serializable {
   /** The UUID column that holds the id of a row's block. */
   public static final String INGEST_BLOCK = "ingest_block";
 
-  /** Rejects an empty list, a duplicate name, and the sink's own column. */
+  /** Rejects an empty list, a duplicate name, and a column named {@value #INGEST_BLOCK}. */
   public TableSchema {
     columns = List.copyOf(columns);
     if (columns.isEmpty()) {

@@ -16,15 +16,15 @@ public final class TargetValidationException extends IOException {
   /**
    * Creates the exception.
    *
-   * @param table database and name
-   * @param problems at least one, each with its fix
+   * @param table the table's name, as {@code database.table}
+   * @param problems at least one validation error, each of which says how to fix it
    */
   public TargetValidationException(String table, List<String> problems) {
     super("the sink cannot write to table " + table + ": " + String.join("; ", problems));
     this.problems = List.copyOf(problems);
   }
 
-  /** All validation errors, each with its fix. */
+  /** Returns all validation errors, each of which says how to fix it. */
   public List<String> problems() {
     return problems;
   }

@@ -1,7 +1,7 @@
 /**
- * A Flink Sink V2 that writes rows into a ClickHouse table in sealed blocks.
+ * A Flink sink (Sink V2) that writes rows into a ClickHouse table, exactly once or at least once.
  *
- * <p>Start with {@link dev.hookline.sink.clickhouse.ClickHouseSink#builder()}. Everything below
+ * <p>Start with {@link dev.hookline.sink.clickhouse.ClickHouseSink#builder()}. The packages under
  * {@code internal} may change without notice.
  */
 @NullMarked

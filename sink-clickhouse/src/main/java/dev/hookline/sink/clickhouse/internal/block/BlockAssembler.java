@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Collects rows into blocks of one partition each. ClickHouse writes an insert atomically, and
- * deduplicates it exactly, only if all its rows belong to one partition.
+ * Collects rows into blocks of one partition each, because ClickHouse writes and deduplicates an
+ * insert atomically only if all its rows belong to one partition.
  *
- * <p>An open block needs memory in proportion to its rows. So thousands can be open, and rows of
- * any mix of partitions make one block per partition.
+ * <p>An open block needs memory only in proportion to its rows. Thousands can therefore be open at
+ * once, and rows that arrive in any order still make one block for each partition.
  *
  * <p>Not thread-safe.
  */
@@ -46,12 +46,14 @@ public final class BlockAssembler {
     this.clock = clock;
   }
 
-  /** The largest row that fits into a block. */
+  /** Returns the size in bytes of the largest row that fits into a block. */
   public int maxRowBytes() {
     return maxRowBytes(header, limits.maxBytes());
   }
 
-  /** The largest row that fits into a block with this header and size. */
+  /**
+   * Returns the size in bytes of the largest row that fits into a block with this header and size.
+   */
   public static int maxRowBytes(byte[] header, int maxBlockBytes) {
     return maxBlockBytes - header.length - OpenBlock.ROW_OVERHEAD;
   }
@@ -75,7 +77,7 @@ public final class BlockAssembler {
    * Adds a row to the block of its shard and partition.
    *
    * @param partitionKey a key with equals and hashCode
-   * @param row the row is its first {@code length} bytes
+   * @param row an array whose first {@code length} bytes are the row
    * @param length at most {@link #maxRowBytes()}
    * @return the blocks that were sealed, usually none
    */

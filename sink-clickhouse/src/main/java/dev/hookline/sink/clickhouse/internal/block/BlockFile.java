@@ -3,9 +3,9 @@ package dev.hookline.sink.clickhouse.internal.block;
 import java.io.IOException;
 
 /**
- * A sealed block whose frame is in a file.
+ * A sealed block whose compressed rows (its LZ4 frame) are stored in a file.
  *
- * @param withoutFrame the block with an empty frame, and with the hash of the real one
+ * @param withoutFrame the block's metadata, with an empty frame but the hash of the real one
  * @param path the file's URI
  */
 public record BlockFile(SealedBlock withoutFrame, int compressedBytes, String path)
@@ -17,10 +17,10 @@ public record BlockFile(SealedBlock withoutFrame, int compressedBytes, String pa
   }
 
   /**
-   * Returns the whole block.
+   * Returns the complete block.
    *
    * @param frame the file's content
-   * @throws IOException if that is not the frame which was written
+   * @throws IOException if the content does not match the block's hash
    */
   public SealedBlock withFrame(byte[] frame) throws IOException {
     return withoutFrame.withFrame(frame).verified();

@@ -6,16 +6,17 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The id of a block: its deduplication token, and the column {@code ingest_block} of its rows.
+ * The id of a block, which serves as its deduplication token and as the value of the {@code
+ * ingest_block} column in its rows.
  *
- * <p>The server discards a block with a known token, whatever the block contains. So each block
- * gets a random token. Checkpoint ids, subtask indexes and attempt numbers would not do: they can
+ * <p>The server discards any block whose token it already knows, whatever the block contains, so
+ * the token is random. One derived from checkpoint ids, subtask indexes or attempt numbers could
  * recur with different rows.
  *
  * @param value a UUID of version 7
  */
 public record BlockToken(UUID value) {
-  /** Rejects other versions: readers sort blocks by the time in the UUID. */
+  /** Rejects other UUID versions, because readers sort blocks by the timestamp in a UUIDv7. */
   public BlockToken {
     if (value.version() != 7) {
       throw new IllegalArgumentException(

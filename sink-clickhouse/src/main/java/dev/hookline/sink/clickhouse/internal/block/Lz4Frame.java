@@ -12,11 +12,11 @@ import net.jpountz.xxhash.XXHashFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes an LZ4 frame in memory that is proportional to its content. {@code LZ4FrameOutputStream}
+ * Builds an LZ4 frame, using memory in proportion to its content. {@code LZ4FrameOutputStream}
  * allocates 512 KB for each frame, which is too much for thousands of open blocks.
  */
 final class Lz4Frame {
-  /** The maximum size of what the LZ4 format calls a block. */
+  /** The maximum size of a chunk, which the LZ4 specification calls a block. */
   private static final int MAX_CHUNK_BYTES = 256 << 10;
 
   private static final int MAGIC = 0x184D2204;
@@ -32,7 +32,10 @@ final class Lz4Frame {
   /** The Java implementation, because each native hash would allocate memory outside the heap. */
   private static final XXHashFactory HASHES = XXHashFactory.fastestJavaInstance();
 
-  /** The frame so far, in arrays of exact size. One growing array would need twice the memory. */
+  /**
+   * The frame so far, in arrays without spare capacity. A single growing array would need twice the
+   * memory.
+   */
   private final List<byte[]> pieces = new ArrayList<>();
 
   private final StreamingXXHash32 checksum = HASHES.newStreamingHash32(0);

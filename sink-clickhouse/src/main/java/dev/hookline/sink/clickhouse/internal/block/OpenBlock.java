@@ -5,7 +5,7 @@ import java.util.UUID;
 
 /** A block that still accepts rows. It compresses them as they arrive. */
 final class OpenBlock {
-  /** Bytes of the column {@code ingest_block}, which is added to each row. */
+  /** The size of the {@code ingest_block} column, which is appended to each row. */
   static final int ROW_OVERHEAD = 16;
 
   private final BlockToken token;

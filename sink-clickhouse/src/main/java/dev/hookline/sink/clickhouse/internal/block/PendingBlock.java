@@ -1,12 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
-/** A sealed block that waits for its commit, in memory or in a file. It is Flink's committable. */
+/**
+ * A sealed block that is waiting to be committed, in memory or in a file. This is the sink's
+ * committable.
+ */
 public sealed interface PendingBlock permits SealedBlock, BlockFile {
 
   /** The block's id. */
   BlockToken token();
 
-  /** In milliseconds since 1970 UTC. */
+  /** When the block was sealed, in epoch millis. */
   long sealedAtMillis();
 
   /** The size of the block's LZ4 frame. */

@@ -9,14 +9,15 @@ import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
 
 /**
- * Serializes a block for checkpoints, big-endian. Every released version must stay readable.
+ * Serializes a block for checkpoints, in big-endian order. Every released version must stay
+ * readable.
  *
- * <p>Version 1: token (16 bytes), time of sealing in ms (8), rows (4), bytes before compression
+ * <p>Version 1: token (16 bytes), time of sealing in epoch millis (8), rows (4), uncompressed size
  * (4), SHA-256 of the frame (32), length of the frame (4), frame.
  *
- * <p>Version 2 has more fields before the frame: the shard's index (4), the number of shards (4),
- * the shard's URLs, and the path of the block's file. If the path is not empty, the frame is left
- * out. Texts are as in {@link java.io.DataOutput#writeUTF}.
+ * <p>Version 2 adds these fields before the frame: the shard's index (4), the number of shards (4),
+ * the shard's URLs, and the path of the block's file. If the path is not empty, the frame is
+ * omitted. Strings are encoded as by {@link java.io.DataOutput#writeUTF}.
  */
 public final class PendingBlockSerializer implements SimpleVersionedSerializer<PendingBlock> {
 

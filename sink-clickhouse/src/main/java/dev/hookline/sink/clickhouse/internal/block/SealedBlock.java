@@ -36,7 +36,7 @@ public record SealedBlock(
   }
 
   /**
-   * Returns this block.
+   * Verifies the content hash, and returns this block.
    *
    * @throws IOException if the hash does not match the bytes
    */

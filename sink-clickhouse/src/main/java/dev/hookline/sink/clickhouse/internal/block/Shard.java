@@ -5,22 +5,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The shard that a block is sealed for. A block never goes to another one, which would not know its
- * token.
+ * The shard to which a block belongs. A block is never sent to another shard, because that shard
+ * would not know its token and so could not discard a duplicate.
  *
- * @param index its position among the sink's shards, from 0
- * @param count the number of those shards
- * @param addresses the URLs of its replicas, separated by commas
+ * @param index the shard's position in the sink's endpoint list, from 0
+ * @param count the number of shards in that list
+ * @param addresses the URLs of the shard's replicas, separated by commas
  */
 public record Shard(int index, int count, String addresses) {
 
-  /** The only shard, whatever its address. */
+  /** The shard of a table that has only one, at any address. */
   public static final Shard ONLY = new Shard(0, 1, "");
 
   /**
-   * Finds this shard among those of a job, which may have been restored with other shards. A shared
-   * URL identifies it. If all its URLs have changed, its position does, unless shards were added or
-   * removed.
+   * Finds this shard among the job's current shards, which may have changed since the block was
+   * checkpointed. A shard matches if it has a URL in common with this one. If none does, the shard
+   * at the same position matches, provided that the number of shards is unchanged.
    */
   public Optional<Shard> findIn(List<Shard> shards) {
     List<String> replicas = List.of(addresses.split(","));

@@ -14,8 +14,8 @@ import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 
 /**
- * A task's connection to one shard's table, which has passed the {@link TargetCheck}. If the server
- * rejects a block, the check runs again to find the cause.
+ * A task's connection to the table on one shard, after that table has passed the {@link
+ * TargetCheck}. If the server rejects a block, the check runs again to find the cause.
  */
 final class CheckedConnection implements InsertAttempt {
   private final ServerConnection server;

@@ -24,9 +24,10 @@ record ClusterCheck(
     SinkSettings settings, Optional<DistributedTable> distributed, ShardRouter router) {
 
   /**
-   * Reads the table from the first shard, and retries while that is unavailable.
+   * Reads the table's definition from the first shard, and retries while that shard is unavailable.
    *
-   * @throws TargetValidationException if the URLs, the sharding key or a view do not fit
+   * @throws TargetValidationException if the URLs do not match the cluster, the sharding key is not
+   *     supported, or a view reads the Distributed table
    */
   static ClusterCheck run(SinkSettings settings, List<Shard> shards)
       throws IOException, InterruptedException {
@@ -95,12 +96,15 @@ record ClusterCheck(
     }
   }
 
-  /** The table that gets the rows on each shard. */
+  /** Returns the table into which the sink inserts on each shard. */
   TargetTable local() {
     return distributed.map(DistributedTable::local).orElse(settings.target());
   }
 
-  /** Validates that a shard's URLs lead to that shard, and that its table is like the first one. */
+  /**
+   * Validates that a shard's URLs are at the right position in the list, that its table is
+   * replicated if it has replicas, and that it has the same partition key as the first shard.
+   */
   void validate(Shard shard, CheckedConnection connection, CheckedConnection first)
       throws IOException, InterruptedException {
     if (distributed.isEmpty()) {

@@ -12,12 +12,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * The definition of a Distributed table. The sink does not insert into it, because it would split a
- * block that the sink must find as a whole. It writes the local table on each shard instead.
+ * The definition of a Distributed table. The sink writes to the local table on each shard instead,
+ * because the Distributed table would split a block across shards, and the sink must be able to
+ * find a block as a whole.
  *
  * @param local the sink's target on each shard
- * @param shardingKey in the server's notation; empty if there is none
- * @param shards those of its cluster, in order
+ * @param shardingKey as the server prints it; empty if there is none
+ * @param shards the shards of the cluster, in order
  */
 public record DistributedTable(
     String cluster, TargetTable local, String shardingKey, List<ClusterShard> shards) {
@@ -41,7 +42,7 @@ public record DistributedTable(
    */
   public record ClusterShard(int weight, List<String> hosts, boolean isLocal) {}
 
-  /** Reads the table, and returns empty if it is missing or has another engine. */
+  /** Reads the table's definition. Returns empty if the table is missing or is not Distributed. */
   public static Optional<DistributedTable> read(ServerConnection server, TargetTable target)
       throws QueryFailedException, InterruptedException {
     List<GenericRecord> rows =
@@ -73,12 +74,15 @@ public record DistributedTable(
         .toList();
   }
 
-  /** Whether any shard may get any row. */
+  /** Whether the sharding key is {@code rand()} or a variant, so that a row may go to any shard. */
   public boolean isRandom() {
     return shardingKey.matches("rand(32|64)?\\(\\)");
   }
 
-  /** The columns of a sharding key that is a column, or one function of columns. */
+  /**
+   * Returns the columns of the sharding key, which must be a column or a single function of
+   * columns.
+   */
   public List<String> keyColumns() {
     return List.of(shardingKey.replaceAll("^\\w+\\(|\\)$|`", "").split(", "));
   }

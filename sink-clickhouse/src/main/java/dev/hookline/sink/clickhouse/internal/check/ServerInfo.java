@@ -35,7 +35,7 @@ record ServerInfo(String version, Map<String, Setting> settings) {
   /**
    * A setting in the user's profile.
    *
-   * @param value used if the sink sends none
+   * @param value the value that applies if the sink does not send the setting
    * @param readOnly whether the user may not change it
    * @param min the lowest value that the user may set; empty if there is no such constraint
    * @param max the highest value that the user may set; empty if there is no such constraint

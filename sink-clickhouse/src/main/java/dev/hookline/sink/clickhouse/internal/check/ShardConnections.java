@@ -82,7 +82,10 @@ public final class ShardConnections implements InsertAttempt {
     }
   }
 
-  /** Connects, and returns a message for each view that is not strict and may be inexact. */
+  /**
+   * Connects to each shard, and returns a message for each view outside {@code strictViews} that
+   * may count rows twice or miss them.
+   */
   public static List<String> inexactViews(SinkSettings settings)
       throws IOException, InterruptedException {
     Set<String> messages = new LinkedHashSet<>();
@@ -102,12 +105,15 @@ public final class ShardConnections implements InsertAttempt {
     return List.copyOf(messages);
   }
 
-  /** The columns for a block's header: with the table's types, if those have the same format. */
+  /**
+   * Returns the columns for a block's header. They use the table's type wherever it has the same
+   * binary format as the declared type.
+   */
   public TableSchema storedSchema() {
     return connections.get(0).result().storedSchema();
   }
 
-  /** The table's partition key; null if the sink declares its own. */
+  /** Returns the partition key derived from the table; null if the user has declared one. */
   public PartitionExpression.Key derivedKey() {
     return connections.get(0).result().derivedKey();
   }
@@ -117,7 +123,7 @@ public final class ShardConnections implements InsertAttempt {
     return router;
   }
 
-  /** Returns an inserter that retries. It owns these connections. */
+  /** Returns an inserter that retries failed attempts, and takes ownership of these connections. */
   public BlockInserter inserter(InsertMetrics metrics) {
     return new BlockInserter(
         this,

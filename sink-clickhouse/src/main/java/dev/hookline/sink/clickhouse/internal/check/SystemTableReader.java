@@ -24,15 +24,16 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads the definitions of tables and views from ClickHouse's system tables. Two queries read any
- * number of definitions. A view whose target has a version column needs another query for its plan.
+ * Reads the definitions of tables and views from ClickHouse's system tables. It takes two queries
+ * to read any number of definitions, plus one for the query plan of each view that needs it.
  */
 final class SystemTableReader {
   private static final String WINDOW = "deduplication_window";
 
   /**
-   * Reads tables and views. The filter may also match a table of the same name in another database.
-   * With an exact filter on pairs, the server would first build the definitions of all its tables.
+   * Reads tables and views. The filter may also match a table of the same name in another database,
+   * but filtering on (database, name) pairs would make the server build the definitions of all its
+   * tables first.
    */
   private static final String DEFINITIONS =
       """
@@ -70,8 +71,8 @@ final class SystemTableReader {
               .formatted(IDENTIFIER));
 
   /**
-   * Matches an engine with a version column. That column follows the ZooKeeper path and replica
-   * name, if any.
+   * Matches an engine with a version column, which comes after the Keeper path and replica name if
+   * the engine has them.
    */
   private static final Pattern VERSIONED =
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
@@ -90,9 +91,9 @@ final class SystemTableReader {
   }
 
   /**
-   * Returns the views that an insert into the table triggers, breadth first, each once.
+   * Returns the views that an insert into the table triggers, breadth first and without repeats.
    *
-   * @param included false leaves out a view, and the views that it feeds
+   * @param included a view that fails this test is omitted, along with the views that it feeds
    */
   List<ViewInfo> dependentViews(TableInfo table, Predicate<ViewInfo> included)
       throws QueryFailedException, InterruptedException {
@@ -108,13 +109,13 @@ final class SystemTableReader {
     return dependents;
   }
 
-  /** Whether the user may wait for a replica of the sink's table to catch up. */
+  /** Whether the user may run SYSTEM SYNC REPLICA on the sink's table. */
   boolean maySyncReplica() throws QueryFailedException, InterruptedException {
     String sql = "CHECK GRANT SYSTEM SYNC REPLICA ON " + sinkTable.quoted();
     return server.query(sql, Map.of()).get(0).getInteger(1) == 1;
   }
 
-  /** Returns an expression in the server's notation. An empty expression stays empty. */
+  /** Formats an expression as the server prints it. An empty expression stays empty. */
   String formatExpression(String expression) throws QueryFailedException, InterruptedException {
     if (expression.isEmpty()) {
       return "";
@@ -124,7 +125,7 @@ final class SystemTableReader {
         server.query(sql, Map.of("expression", expression)).get(0).getString("text"));
   }
 
-  /** Reads the defaults and the time zone that the partition of a row can depend on. */
+  /** Reads the column types, defaults and time zones on which a row's partition can depend. */
   PartitionExpression partitionExpression() throws QueryFailedException, InterruptedException {
     String sql =
         """
@@ -141,7 +142,10 @@ final class SystemTableReader {
     return new PartitionExpression(sinkTable.schema(), columns);
   }
 
-  /** A type without a zone has that of the server, or of the session that created the table. */
+  /**
+   * Asks the server for a column's time zone. If the type names none, it is the zone of the server
+   * or of the session that created the table.
+   */
   private String timeZone(String column) throws QueryFailedException, InterruptedException {
     String sql =
         "SELECT timezoneOf(any({column:Identifier})) FROM " + sinkTable.quoted() + " WHERE 0";
@@ -221,7 +225,11 @@ final class SystemTableReader {
     return views;
   }
 
-  /** The plan of a view that is not strict also shows whether the user could backfill the view. */
+  /**
+   * Returns the plan steps that combine rows. For a view in {@code strictViews}, they matter only
+   * if its target has a version column. For other views the plan is always read, because that also
+   * shows whether the user may run the SELECT to backfill the view.
+   */
   private List<String> combiningSteps(TableName view, String select, TableInfo target)
       throws QueryFailedException, InterruptedException {
     boolean strict = view.isStrictFor(sinkTable);
@@ -236,8 +244,9 @@ final class SystemTableReader {
   }
 
   /**
-   * Returns the possible names of a view's target table. A view without TO has an inner table. It
-   * is named after the view's UUID in an Atomic database, and after the view in an Ordinary one.
+   * Returns the possible names of a view's target table. A view without TO has an inner table,
+   * which is named after the view's UUID in an Atomic database, and after the view's name in an
+   * Ordinary one.
    */
   private static List<TableName> targetCandidates(TableName view, GenericRecord row) {
     Matcher to = TO.matcher(row.getString("create_table_query"));

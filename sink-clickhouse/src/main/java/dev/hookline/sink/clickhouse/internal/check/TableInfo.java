@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
  *
  * @param engine such as {@code ReplacingMergeTree}; empty if the table does not exist or the user
  *     may not see it
- * @param partitionKey its PARTITION BY in the server's notation; empty if none
- * @param sortingKey its ORDER BY without parentheses around the whole; empty if none
- * @param versioned whether the engine has a version column, whose highest value wins among rows of
- *     equal sorting key
- * @param windowSetting the setting that holds the table's deduplication window
+ * @param partitionKey its PARTITION BY as the server prints it; empty if none
+ * @param sortingKey its ORDER BY without enclosing parentheses; empty if none
+ * @param versioned whether the engine has a version column, whose highest value wins among rows
+ *     with the same sorting key
+ * @param windowSetting the name of the setting for the table's deduplication window
  * @param window the number of blocks whose tokens the table remembers
  * @param columns by name, in the table's order
- * @param directViews the materialized views that read inserts into the table
+ * @param directViews the materialized views that read directly from the table
  */
 record TableInfo(
     TableName name,
@@ -51,22 +51,22 @@ record TableInfo(
     return !engine.isEmpty();
   }
 
-  /** Whether the engine has a deduplication window. */
+  /** Whether the engine is of the MergeTree family, and so supports a deduplication window. */
   boolean isMergeTree() {
     return engine.endsWith("MergeTree");
   }
 
-  /** Whether other servers can have the same rows. */
+  /** Whether the engine is Replicated or Shared. */
   boolean isReplicated() {
     return TableState.REPLICATED.matcher(engine).lookingAt();
   }
 
-  /** Whether merges keep every row. */
+  /** Whether the engine is a plain MergeTree, whose merges keep every row. */
   boolean isPlain() {
     return TableState.PLAIN.matcher(engine).matches();
   }
 
-  /** Whether merges and FINAL keep one of the rows with equal sorting keys. */
+  /** Whether the engine is a ReplacingMergeTree, which keeps one row for each sorting key. */
   boolean isReplacing() {
     return engine.endsWith("ReplacingMergeTree");
   }

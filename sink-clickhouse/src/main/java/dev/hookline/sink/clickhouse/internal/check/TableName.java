@@ -6,7 +6,10 @@ import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 /** The full name of a table or view. */
 record TableName(String database, String table) {
 
-  /** Whether the sink of {@code target} refuses this view unless it is exact. */
+  /**
+   * Whether this view is in the target's {@code strictViews}, and so must pass validation for the
+   * sink to start.
+   */
   boolean isStrictFor(TargetTable target) {
     return target.strictViews() == null
         || (database.equals(target.database()) && target.strictViews().contains(table));

@@ -12,12 +12,15 @@ import java.util.Set;
 
 /** Validates the target table. Each error says how to fix it. */
 final class TableValidator {
-  /** The default of replicated tables. */
+  /** The default deduplication window of replicated tables. */
   private static final int RECOMMENDED_WINDOW = 10_000;
 
   private static final Set<String> NOT_INSERTABLE = Set.of("MATERIALIZED", "ALIAS", "EPHEMERAL");
 
-  /** Other writers' inserts without a list of columns, and SELECT *, leave such a column out. */
+  /**
+   * MATERIALIZED hides the column from SELECT *, and from other writers' inserts that have no
+   * column list.
+   */
   private static final String HIDDEN_BLOCK_COLUMN =
       "UUID MATERIALIZED defaultValueOfTypeName('UUID')";
 
@@ -28,9 +31,9 @@ final class TableValidator {
   private final List<String> problems = new ArrayList<>();
 
   /**
-   * Creates the rules for one table.
+   * Creates a validator for one table.
    *
-   * @param configuredPartitionKey the sink's partition key in the server's notation
+   * @param configuredPartitionKey the sink's partition key, as the server prints it
    */
   TableValidator(
       TargetTable target, TableInfo table, String configuredPartitionKey, DeliveryMode mode) {
@@ -135,8 +138,9 @@ final class TableValidator {
   }
 
   /**
-   * Validates that the table either keeps the rows of a block, so that the sink finds them, or
-   * absorbs a second copy. After a restore the block's token may have left the window.
+   * Validates that the table tolerates a block that is sent again after a restore, when its token
+   * may have left the deduplication window. The table must either keep every row, so that the sink
+   * can find the block, or replace the first copy with the second.
    */
   private void checkReplay() {
     if (!table.isPlain() && (!table.isReplacing() || table.sortingKey().isEmpty())) {

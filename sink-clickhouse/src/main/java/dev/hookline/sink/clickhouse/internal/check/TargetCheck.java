@@ -23,18 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Validates that server, table and views support the delivery mode. Otherwise a wrong setting would
- * only show up as duplicates after the next failure.
+ * Validates that the server, the table and its views support the delivery mode. Without this check,
+ * a wrong setting would go unnoticed until the next failure caused duplicates.
  */
 final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
   private static final int UNKNOWN_TABLE = 60;
 
   /**
-   * The result of a check that has passed.
+   * The result of a successful check.
    *
-   * @param storedSchema the sink's columns, with the table's types if those have the same format
-   * @param derivedKey null if the sink declares its partition key
+   * @param storedSchema the sink's columns, with the table's type wherever that has the same binary
+   *     format
+   * @param derivedKey null if the user has declared the partition key
    */
   record Result(
       ServerInfo server,
@@ -72,7 +73,10 @@ final class TargetCheck {
     R run() throws IOException, InterruptedException;
   }
 
-  /** Runs a step, and repeats it on the next replica while its queries may succeed later. */
+  /**
+   * Runs a step. After a query failure that may be temporary, backs off and tries again on the next
+   * replica.
+   */
   static <R> R retrying(
       ServerConnection server, TargetTable target, RetryPolicy retryPolicy, Step<R> step)
       throws IOException, InterruptedException {
@@ -108,7 +112,8 @@ final class TargetCheck {
   Failed explain(Failed rejected) throws InterruptedException {
     try {
       runOnce();
-      // The server's error for a missing target table names the wrong view.
+      // If a view's target table is missing, the server's error names the wrong view, so look for
+      // the right one.
       Map<ViewInfo, String> orphans = inexactViews();
       orphans.keySet().removeIf(view -> view.target().exists());
       if (rejected.code() == UNKNOWN_TABLE && !orphans.isEmpty()) {
@@ -123,7 +128,10 @@ final class TargetCheck {
     return rejected;
   }
 
-  /** Returns the views that are not strict and may be inexact, each with the reason. */
+  /**
+   * Returns the views outside {@code strictViews} that may count rows twice or miss them, each with
+   * the reason.
+   */
   Map<ViewInfo, String> inexactViews() throws QueryFailedException, InterruptedException {
     Map<ViewInfo, String> reasons = new LinkedHashMap<>();
     SystemTableReader systemTables = new SystemTableReader(server, target);
@@ -187,7 +195,10 @@ final class TargetCheck {
         table.columns().get(TableSchema.INGEST_BLOCK).defaultKind().equals("MATERIALIZED"));
   }
 
-  /** The table's type saves a conversion if it differs only in LowCardinality or the like. */
+  /**
+   * Returns the column for the block header. If the table's type differs only by a wrapper such as
+   * LowCardinality, it is used instead of the declared type, which avoids a conversion.
+   */
   private static Column inHeader(Column written, String storedType) {
     return CodecResolver.valueType(storedType).equals(CodecResolver.valueType(written.type()))
         ? Column.of(written.name(), storedType)

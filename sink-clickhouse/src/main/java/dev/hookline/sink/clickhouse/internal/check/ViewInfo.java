@@ -8,11 +8,11 @@ import java.util.List;
  *
  * @param engine {@code MaterializedView} if the sink supports the view; empty if the user has no
  *     permission to see it
- * @param select its SELECT in the server's notation
+ * @param select its SELECT as the server prints it
  * @param columns the names of the selected columns
  * @param selectsBlock whether {@code ingest_block} is one of them
- * @param combiningSteps see {@link ViewPlan}; of a strict view only read if the target table has a
- *     version column
+ * @param combiningSteps see {@link ViewPlan}; for a view in {@code strictViews}, this is read only
+ *     if the target table has a version column
  * @param target its target table
  */
 record ViewInfo(
@@ -29,13 +29,14 @@ record ViewInfo(
    */
   enum Form {
     /**
-     * The block is part of the target's sorting key, so its rows replace those of the first insert.
+     * The target's sorting key contains {@code ingest_block}, so the rows of the second insert
+     * replace those of the first.
      */
     KEYED_BY_BLOCK,
     /**
-     * Each row of the view comes from one row of the block, so a second insert writes equal rows.
-     * The target keeps one row for each sorting key, the one with the highest version. It has no
-     * deduplication window, so each insert writes them.
+     * Each row of the view comes from one row of the block, so a second insert writes identical
+     * rows, and the target keeps the highest version for each sorting key. The target has no
+     * deduplication window, so it never discards an insert.
      */
     REPLACED_BY_VERSION,
     /** The block is counted twice, unless the deduplication window remembers its token. */

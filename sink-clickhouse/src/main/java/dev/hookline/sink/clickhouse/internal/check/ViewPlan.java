@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 /**
  * Reads the query plan of a view's SELECT.
  *
- * <p>Plans are cached for a minute: each takes the server about 30 ms, and all tasks of a starting
- * job request the same plans. A cached plan is stale only if the SELECT reads another view that has
- * changed.
+ * <p>Plans are cached for a minute, because each takes the server about 30 ms and all tasks of a
+ * starting job request the same ones. A cached plan can be stale only if the SELECT reads another
+ * view that has changed.
  */
 final class ViewPlan {
-  /** Stands for the steps of a SELECT that the server rejects. */
+  /** The placeholder for the steps of a SELECT that the server rejects. */
   static final List<String> REJECTED = List.of("rejected");
 
   private static final Duration MAX_AGE = Duration.ofMinutes(1);

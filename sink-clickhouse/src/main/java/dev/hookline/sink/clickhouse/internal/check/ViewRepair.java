@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * Backfills materialized views that are missing a block after a server crash.
  *
  * <p>A killed server may have recorded a block's token in a view's target table without storing the
- * rows. It then discards each retry for that view. So if the target table has no row of the block,
- * this class runs the view's SELECT over the block's rows in the source table.
+ * rows, and then discards every retry for that view. If the target table has no row of the block,
+ * this class therefore runs the view's SELECT over the block's rows in the source table.
  *
- * <p>That is safe if the target table is keyed by the block: rows that arrive concurrently are
- * identical, and replace each other.
+ * <p>This is safe if the target's sorting key contains {@code ingest_block}, because any rows that
+ * a concurrent insert writes are identical and replace each other.
  */
 public final class ViewRepair implements DependentViews {
   private static final Logger LOG = LoggerFactory.getLogger(ViewRepair.class);
@@ -55,9 +55,9 @@ public final class ViewRepair implements DependentViews {
       boolean missing =
           switch (view.form()) {
             case KEYED_BY_BLOCK -> !finder(view).contains(block);
-            // The insert that just succeeded wrote the rows: this table does not deduplicate.
+            // This target does not deduplicate, so the insert that just succeeded wrote the rows.
             case REPLACED_BY_VERSION -> false;
-            // There is no way to tell whether the block was counted, and it must not count twice.
+            // We cannot tell whether the block was counted, and a backfill could count it twice.
             case ADDITIVE -> false;
           };
       if (missing) {
@@ -72,13 +72,14 @@ public final class ViewRepair implements DependentViews {
   public boolean completeWithoutInsert(SealedBlock block, BlockFinder.Found found)
       throws QueryFailedException, InterruptedException {
     readViews();
-    // After a merge has replaced rows of the block, only the insert has them.
+    // If a merge has replaced some of the block's rows, the table can no longer supply them to the
+    // views, so the block must be sent again.
     if (!views.stream().allMatch(view -> found.rows() == block.rows() && canBackfill(view))) {
       return false;
     }
     String filters = filters(block, found.partFilter());
     for (ViewInfo view : views) {
-      // The server may have written only some of a view's rows, so one row proves nothing.
+      // The server may have written only some of the view's rows, so compare the counts.
       if (view.form() == ViewInfo.Form.REPLACED_BY_VERSION
           || finder(view).findRecent(block).rows() < countSelectedRows(view, filters)) {
         backfill(view, filters, false);
@@ -87,7 +88,7 @@ public final class ViewRepair implements DependentViews {
     return true;
   }
 
-  /** Whether a backfill may be repeated, and the view's target involves no other view. */
+  /** Whether backfilling the view is idempotent, and no other view reads or writes its target. */
   private boolean canBackfill(ViewInfo view) {
     return view.form() != ViewInfo.Form.ADDITIVE
         && view.target().isReplacing()
@@ -118,7 +119,8 @@ public final class ViewRepair implements DependentViews {
     if (views == null || now - viewsReadAt > MAX_AGE.toNanos()) {
       SystemTableReader systemTables = new SystemTableReader(server, table);
       TableInfo source = systemTables.table(new TableName(table.database(), table.table()));
-      // An inexact view must neither fail a repair nor make the table store a block twice.
+      // Ignore views outside strictViews that fail validation, so that they can neither fail a
+      // repair nor cause the block to be stored twice.
       views =
           systemTables.dependentViews(
               source,
@@ -150,10 +152,11 @@ public final class ViewRepair implements DependentViews {
   }
 
   /**
-   * Returns the value of {@code additional_table_filters} that limits each source table to the
-   * block. The filters are SQL inside a setting, so their token cannot be a query parameter.
+   * Returns a value for {@code additional_table_filters} that restricts every table that a view
+   * reads to the block's rows. The token is inlined, because SQL inside a setting cannot use query
+   * parameters.
    *
-   * @param partFilter a further condition for the sink's table
+   * @param partFilter an additional condition for the sink's table
    */
   private String filters(SealedBlock block, String partFilter) {
     String blockFilter = "ingest_block = '%s'".formatted(block.token());
@@ -169,10 +172,12 @@ public final class ViewRepair implements DependentViews {
   }
 
   /**
-   * Inserts the result of the view's SELECT as one block, and so atomically: after a partial insert
-   * the view would look complete. The settings precede the SELECT, which may have its own.
+   * Inserts the result of the view's SELECT into its target. The insert is a single block, and so
+   * atomic, because a partial insert would make the view look complete. The settings precede the
+   * SELECT, which may have settings of its own.
    *
-   * @param storedTwice whether to use FINAL, which reads the whole table
+   * @param storedTwice whether the source table has the block twice; if so, the SELECT uses FINAL,
+   *     which reads the whole table
    */
   private void backfill(ViewInfo view, String filters, boolean storedTwice)
       throws QueryFailedException, InterruptedException {

@@ -13,7 +13,7 @@ final class ViewValidator {
   private final DeliveryMode mode;
 
   /**
-   * Creates the rules for one view.
+   * Creates a validator for one view.
    *
    * @param table the sink's table
    */
@@ -23,7 +23,10 @@ final class ViewValidator {
     this.mode = mode;
   }
 
-  /** Returns the main reason why the view may be inexact, even if the mode accepts the view. */
+  /**
+   * Returns the main reason why the view may count rows twice or miss them, even if the delivery
+   * mode accepts the view.
+   */
   Optional<String> warning() {
     if (mode == DeliveryMode.AT_LEAST_ONCE
         && view.target().isMergeTree()

@@ -14,7 +14,10 @@ final class BackgroundCount implements LongSupplier {
   private volatile boolean running;
   private long startedAt;
 
-  /** Starts the first count. A read starts a refresh, at most once in each interval. */
+  /**
+   * Starts the first count. After that, reading the value triggers a refresh, at most once in each
+   * interval.
+   */
   BackgroundCount(LongSupplier source, Duration interval) {
     this.source = source;
     this.intervalNanos = interval.toNanos();

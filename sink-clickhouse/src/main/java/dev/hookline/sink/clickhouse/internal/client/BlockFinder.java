@@ -6,14 +6,17 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Looks for the rows of blocks in one table, by their column {@code ingest_block}.
+ * Searches one table for the rows of a block, by the {@code ingest_block} column.
  *
- * <p>Without an index a search reads every part. But the blocks of a checkpoint are in neighbouring
- * parts. So the finder starts at the part of the previous block, and reads the whole table only if
- * that finds no row. Not thread-safe.
+ * <p>Without an index, a search reads every part. The blocks of a checkpoint end up in neighbouring
+ * parts, however, so the finder starts at the part that held the previous block, and reads the
+ * whole table only if it finds nothing there. Not thread-safe.
  */
 public final class BlockFinder {
-  /** A part's name is partition_first_last_level. Its third segment numbers its latest insert. */
+  /**
+   * Extracts the number of the latest insert in a part, which is the third segment of its name
+   * (partition_first_last_level).
+   */
   private static final String PART_NUMBER = "toInt64OrZero(splitByChar('_', _part)[3])";
 
   private static final String FIND_BLOCK =
@@ -23,7 +26,10 @@ public final class BlockFinder {
       FROM {database:Identifier}.{table:Identifier}
       WHERE ingest_block = {block:String} AND _part_number >= {first_part:Int64}""";
 
-  /** A merge gives its part a new time, and the highest number of its sources. */
+  /**
+   * Finds the lowest part number among recently modified parts. This survives merges, because a
+   * merged part gets a new modification time and the highest number of its source parts.
+   */
   private static final String FIRST_RECENT_PART =
       """
       SELECT ifNull(minOrNull(max_block_number), toInt64(9223372036854775807)) AS first_part
@@ -34,7 +40,10 @@ public final class BlockFinder {
   /** How far the clock that sealed a block may be ahead of the server's. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
-  /** How many inserts a block may precede the previous one, because inserts run in parallel. */
+  /**
+   * How many inserts earlier than the previous block a block may have arrived, because inserts run
+   * in parallel.
+   */
   private static final int MAX_REORDERING = 16;
 
   private final ServerConnection server;
@@ -46,7 +55,7 @@ public final class BlockFinder {
    * The result of a search.
    *
    * @param rows how many rows of the block the table has
-   * @param firstPart no part with a lower number was read
+   * @param firstPart the part number at which the search started
    */
   public record Found(long rows, long firstPart) {
     /** Returns a condition in SQL that limits a query to the parts that were read. */
@@ -69,12 +78,11 @@ public final class BlockFinder {
   }
 
   /**
-   * Counts the block's rows in the parts that were written since the block was sealed. So a search
-   * for a missing block does not read the whole table, unless the user may not read {@code
-   * system.parts}.
+   * Counts the block's rows in the parts that were written since the block was sealed. This avoids
+   * a full scan for a missing block, unless the user may not read {@code system.parts}.
    */
   public Found findRecent(SealedBlock block) throws QueryFailedException, InterruptedException {
-    // A seal in the future shows a wrong clock, so any part may have the block.
+    // A sealing time in the future means that a clock is wrong, so search all parts.
     long sealedAt =
         block.sealedAtMillis() > System.currentTimeMillis() ? 0 : block.sealedAtMillis();
     long since = Math.max(0, sealedAt - MAX_CLOCK_SKEW.toMillis()) / 1000;

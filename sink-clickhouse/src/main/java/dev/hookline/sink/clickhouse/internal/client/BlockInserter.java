@@ -19,8 +19,8 @@ public final class BlockInserter implements AutoCloseable {
   private static final int MAX_ERROR_CHARS = 1500;
 
   /**
-   * Retries before a block may be skipped. A retryable error often has another cause than the
-   * block.
+   * How many retries must fail before a block may be skipped, because a retryable error is often
+   * not caused by the block.
    */
   private static final int MIN_RETRIES_BEFORE_SKIP = 3;
 
@@ -55,9 +55,9 @@ public final class BlockInserter implements AutoCloseable {
   }
 
   /**
-   * Inserts a block, and returns when it is in the table or an operator has skipped it.
+   * Inserts a block, and returns once it is in the table or an operator has skipped it.
    *
-   * @param budget shared with the preceding blocks
+   * @param budget the retry budget, which earlier blocks may have partly used
    * @throws BlockNotWrittenException if the server rejects the block or the budget is exhausted
    * @throws InterruptedException if Flink cancels the task
    */
@@ -155,7 +155,8 @@ public final class BlockInserter implements AutoCloseable {
   }
 
   /**
-   * Cuts the middle of a long message. The server starts with the error, and ends with the view.
+   * Removes the middle of a long message, because the server puts the error at the start and the
+   * failing view at the end.
    */
   private static String truncate(String error) {
     int half = MAX_ERROR_CHARS / 2;

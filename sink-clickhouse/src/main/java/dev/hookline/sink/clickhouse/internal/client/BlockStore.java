@@ -21,6 +21,6 @@ public interface BlockStore {
   /** Waits until this replica has fetched the parts that the other replicas have written. */
   void syncReplica() throws QueryFailedException, InterruptedException;
 
-  /** Reads the engine, and what the server has been through since the block was sealed. */
+  /** Reads the table's engine, and whether the server has restarted since the block was sealed. */
   TableState stateSince(SealedBlock block) throws QueryFailedException, InterruptedException;
 }

@@ -9,15 +9,15 @@ public interface DependentViews {
   /**
    * Adds the rows of a block to each view that is missing them.
    *
-   * @param block must have been sent again, and be in the table
+   * @param block a block that has been sent again and is now in the table
    */
   void repair(SealedBlock block) throws QueryFailedException, InterruptedException;
 
   /**
-   * Completes the views from the table's rows, so that the block need not be sent again.
+   * Backfills the views from the table's rows, so that the block need not be sent again.
    *
-   * @param found the block's rows in the table
-   * @return false if a view may need the insert itself
+   * @param found the result of the search for the block in the table
+   * @return false if a view cannot be backfilled, and so may need the block to be sent again
    */
   default boolean completeWithoutInsert(SealedBlock block, BlockFinder.Found found)
       throws QueryFailedException, InterruptedException {

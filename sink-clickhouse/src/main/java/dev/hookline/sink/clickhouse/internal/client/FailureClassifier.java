@@ -17,7 +17,7 @@ import org.apache.hc.core5.http.ConnectionRequestTimeoutException;
  * The codes are those of ClickHouse's {@code ErrorCodes.cpp}.
  */
 final class FailureClassifier {
-  /** Nothing was written. A later attempt may succeed. */
+  /** Errors after which nothing was written, and a later attempt may succeed. */
   private static final Set<Integer> RETRYABLE =
       Set.of(
           107, // FILE_DOESNT_EXIST: a merge removed the part
@@ -94,7 +94,7 @@ final class FailureClassifier {
           || cause instanceof ConnectionRequestTimeoutException
           || cause instanceof NoRouteToHostException
           || cause instanceof UnknownHostException) {
-        // Without a connection no byte was sent.
+        // No connection was established, so nothing was sent.
         return new Failed(FailureKind.RETRYABLE, 0, thrown);
       }
     }
@@ -117,7 +117,8 @@ final class FailureClassifier {
     if (MISCONFIGURED.contains(server.getCode())) {
       return FailureKind.MISCONFIGURED;
     }
-    // Any other error, such as a timeout or a lost Keeper session, may have followed the write.
+    // Any other error, such as a timeout or a lost Keeper session, may have occurred after the
+    // block was written.
     return FailureKind.OUTCOME_UNKNOWN;
   }
 }

@@ -14,9 +14,9 @@ import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.runtime.metrics.DescriptiveStatisticsHistogram;
 
 /**
- * Flink metrics of the inserts. The sink's README describes them.
+ * The Flink metrics of the inserts, which the sink's reference describes.
  *
- * <p>Thread-safe, which Flink's own counters are not.
+ * <p>Thread-safe, unlike Flink's own counters.
  */
 public final class InsertMetrics {
   private static final int HISTOGRAM_SIZE = 256;

@@ -11,14 +11,17 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * What an INSERT writes into.
+ * The target of an INSERT statement.
  *
  * @param clause the text between {@code INSERT INTO} and {@code FORMAT}
- * @param settings further server settings for this statement
+ * @param settings additional server settings for this statement
  */
 record InsertTarget(String clause, Map<String, String> settings) {
 
-  /** If the server has this setting, it overrides the other ones for an INSERT with a SELECT. */
+  /**
+   * On servers that have it, this setting overrides the other deduplication settings for INSERT …
+   * SELECT.
+   */
   private static final String DEDUPLICATE_SELECT = "deduplicate_insert_select";
 
   private static final String COLUMNS =
@@ -27,9 +30,9 @@ record InsertTarget(String clause, Map<String, String> settings) {
       FROM system.columns WHERE database = {database:String} AND table = {table:String}""";
 
   /**
-   * Returns a target that converts a block to the table's wider types. The server rejects a header
-   * with other types than the table's, but it keeps the token of a block that it reads with {@code
-   * input()}.
+   * Returns a target that converts a block to the table's wider column types. The server rejects a
+   * block whose header has different types from the table, so the block is read through {@code
+   * input()}, which still honours its deduplication token.
    *
    * @return empty if no type differs, or if a column might not hold the block's values
    */

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves the blocks of one table that the server rejects. {@code <token>.rowbinary.lz4} has the
- * bytes as sent, and {@code <token>.txt} a description.
+ * Saves the blocks of one table that the server rejects. {@code <token>.rowbinary.lz4} contains the
+ * bytes as they were sent, and {@code <token>.txt} a description.
  *
- * <p>An operator creates the file {@code skip} to let the sink continue without such blocks. They
- * are then saved in {@code skipped}. The file cannot name a block, because an at-least-once sink
- * seals new blocks after each restart. For the same reason the sink does not delete the file after
- * one block.
+ * <p>An operator can create a file named {@code skip} to let the sink continue without such blocks,
+ * which are then saved in the {@code skipped} directory. The file applies to every rejected block
+ * until it expires. It cannot name a particular block, because an at-least-once sink seals new
+ * blocks with new tokens after each restart.
  */
 public final class RejectedBlockStore {
   /**
@@ -38,7 +38,7 @@ public final class RejectedBlockStore {
   static final int MAX_SKIPPED_BLOCKS = 1000;
 
   /**
-   * The file {@code skip} expires, so that a forgotten file does not skip blocks in a later outage.
+   * The {@code skip} file expires, so that a forgotten one does not skip blocks in a later outage.
    */
   static final Duration MAX_SKIP_FILE_AGE = Duration.ofMinutes(10);
 
@@ -86,9 +86,10 @@ public final class RejectedBlockStore {
   }
 
   /**
-   * Saves a block in {@code skipped} if an operator has asked for that.
+   * Saves a block in the {@code skipped} directory if an operator has created the {@code skip}
+   * file.
    *
-   * @return whether the block is saved and the sink may continue without it
+   * @return whether the block is saved, so that the sink may continue without it
    */
   boolean skipIfRequested(SealedBlock block, Failed failure) {
     if (directory.isEmpty()) {
@@ -96,11 +97,11 @@ public final class RejectedBlockStore {
     }
     try {
       FileSystem fileSystem = root().getFileSystem();
-      // A restore sends a skipped block again, possibly after the request has expired.
+      // A restore sends a skipped block again, possibly after the skip file has expired.
       if (fileSystem.exists(new Path(skipped(), block.token() + DESCRIPTION))) {
         return true;
       }
-      fileSystem.mkdirs(root()); // so that "touch" works
+      fileSystem.mkdirs(root()); // so that the operator can "touch" the skip file
       if (!fileSystem.exists(skipFile())
           || fileSystem.getFileStatus(skipFile()).getModificationTime()
               < System.currentTimeMillis() - MAX_SKIP_FILE_AGE.toMillis()) {
@@ -116,8 +117,8 @@ public final class RejectedBlockStore {
   }
 
   /**
-   * Returns a counter of the skipped blocks that an operator has not deleted yet. It gives -1 if
-   * they cannot be listed. A remote file system is listed in the background, every 30 s at most.
+   * Returns a supplier of the number of skipped blocks whose files still exist, or -1 if they
+   * cannot be listed. A remote file system is listed in the background, at most every 30 s.
    */
   public LongSupplier skippedBlocks() {
     return directory.contains("://") && !directory.startsWith("file:")

@@ -6,10 +6,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.DoubleSupplier;
 
 /**
- * Exponential backoff within a time budget that one or several requests share.
+ * Exponential backoff within a time budget that several requests can share.
  *
- * <p>Only a request with a failed attempt uses the budget, from its first attempt to its success.
- * So a slow server that accepts every block does not exhaust it.
+ * <p>A request uses up the budget only if one of its attempts fails, and then from its first
+ * attempt until it succeeds. A slow server that accepts every block therefore never exhausts the
+ * budget.
  */
 public final class RetryBudget {
   private static final int MAX_DOUBLINGS = 30;
@@ -62,7 +63,10 @@ public final class RetryBudget {
     return true;
   }
 
-  /** Doubles with each attempt. Half of it is jitter, so that tasks do not retry together. */
+  /**
+   * Returns a backoff that doubles with each attempt. Up to half of it is random, so that tasks do
+   * not retry at the same time.
+   */
   private Duration backoff() {
     long doubled =
         policy.initialBackoff().toMillis() << Math.min(failedAttempts - 1, MAX_DOUBLINGS);

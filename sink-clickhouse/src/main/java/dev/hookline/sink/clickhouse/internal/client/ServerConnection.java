@@ -35,20 +35,21 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * A task's connection to one server at a time, through client-v2. Each request ends within {@code
- * requestTimeout}.
+ * A task's connection to one server at a time, through ClickHouse's client-v2. Each request ends
+ * within {@code requestTimeout}.
  *
- * <p>The client uses blocking sockets. Neither an interrupt nor a read timeout ends a write to a
- * server that reads nothing, such as a paused process. So each request runs in a separate thread,
- * and the task waits for it. On a timeout or an interrupt the task closes the client, which closes
- * its sockets and ends the thread.
+ * <p>The client uses blocking sockets, and neither an interrupt nor a read timeout can end a write
+ * to a server that has stopped reading, such as a paused process. Each request therefore runs in a
+ * separate thread while the task waits. On a timeout or an interrupt, the task closes the client,
+ * which closes the sockets and so ends the thread.
  *
- * <p>Requests come from one thread at a time. Another thread may call {@link #close()}.
+ * <p>Only one thread at a time may make requests, but any thread may call {@link #close()}.
  */
 public final class ServerConnection implements BlockStore, AutoCloseable {
   /**
-   * One thread for the current request, the others for aborted requests that have not ended yet. If
-   * all threads hang, for example in a DNS lookup, the next attempt fails immediately.
+   * One thread serves the current request, and the others are for aborted requests that have not
+   * ended yet. If all threads hang, for example in a DNS lookup, the next attempt fails
+   * immediately.
    */
   static final int MAX_THREADS = 4;
 
@@ -84,7 +85,10 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   private boolean sendDeduplicateInsert;
   private boolean materializedBlock;
 
-  /** Whether the last block needed a conversion to the table's types, as the next one will. */
+  /**
+   * Whether the last block had to be converted to the table's types, in which case the next one
+   * probably must be too.
+   */
   private boolean converts;
 
   private int replica;
@@ -104,8 +108,9 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Sends further requests to the next replica, if there are several. Call it only between two
-   * attempts, because a search must reach the replica that has just been synced.
+   * Sends further requests to the next replica, if there are several. Call this only between
+   * attempts, because within an attempt the search for a block must reach the replica that was just
+   * synced.
    */
   public synchronized void switchReplica() {
     if (hasReplicas()) {
@@ -150,7 +155,10 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     }
   }
 
-  /** Classifies an exception of {@link #await}. A request that got no thread was not sent. */
+  /**
+   * Classifies an exception from {@link #await}. A request that the thread pool rejected was never
+   * sent, so it is retryable.
+   */
   private static Failed classify(Exception failure) {
     if (failure instanceof RejectedExecutionException) {
       return new Failed(FailureKind.RETRYABLE, 0, failure);
@@ -159,7 +167,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
         failure instanceof ExecutionException ? failure.getCause() : failure);
   }
 
-  /** Encodes a value as a field of the format TabSeparated, which is how the server parses it. */
+  /** Encodes a query parameter as a TabSeparated field, which is how the server parses it. */
   private static String encodeParameter(Object value) {
     if (value instanceof Collection<?> strings) {
       return strings.stream()
@@ -238,8 +246,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Writes the whole block on each call. If the client repeated a request with an exhausted stream,
-   * the server would get an empty body with the block's token.
+   * Returns a writer that sends the whole block on every call. With a stream, a request repeated by
+   * the client would send an empty body under the block's token.
    */
   private static DataStreamWriter bytesOf(SealedBlock block) {
     return new DataStreamWriter() {
@@ -251,7 +259,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
 
       @Override
       public void onRetry() {
-        // onOutput has no state.
+        // Nothing to reset, because onOutput is stateless.
       }
     };
   }
@@ -269,7 +277,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     if (sendDeduplicateInsert) {
       insert.serverSetting(ReservedSettings.DEDUPLICATE_INSERT, "enable");
     }
-    // A new id for each attempt: the server rejects the id of a query that still runs.
+    // Each attempt needs a new query id, because the server rejects the id of a query that is still
+    // running.
     return insert
         .setQueryId(block.token() + "_" + UUID.randomUUID())
         .setDeduplicationToken(deduplicationToken)
@@ -330,8 +339,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
               .useAsyncRequests(false)
               // Query parameters go into the body, so that only an insert's URL names the table.
               .useHttpFormDataForQuery(true)
-              // By default the server buffers a result on disk. If that disk is full, it responds
-              // with 200 and no rows.
+              // By default the server buffers a result on disk, and if that disk is full, it
+              // responds with 200 and no rows. So buffer in memory.
               .serverSetting("buffer_size", Integer.toString(1 << 20))
               .setClientName("hookline-sink");
       if (!settings.caCertificate().isEmpty()) {

@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What decides whether a block's token and its rows can be trusted.
+ * The facts about a table and its server that decide how far a block's token and rows can be
+ * trusted.
  *
  * @param plain whether the engine is a plain MergeTree, whose merges keep every row
  * @param quorum whether each insert waits for other replicas
@@ -18,7 +19,10 @@ public record TableState(boolean plain, boolean replicated, boolean quorum, bool
   /** Matches an engine whose merges keep every row. */
   public static final Pattern PLAIN = Pattern.compile("(Replicated|Shared)?MergeTree");
 
-  /** Matches an engine whose servers share their tokens, and see a new part after a delay. */
+  /**
+   * Matches an engine whose replicas share their tokens, but see each other's new parts only after
+   * a delay.
+   */
   public static final Pattern REPLICATED = Pattern.compile("Replicated|Shared");
 
   private static final String STATE =
@@ -38,7 +42,7 @@ public record TableState(boolean plain, boolean replicated, boolean quorum, bool
     String engine = row.getString("definition");
     boolean replicated = REPLICATED.matcher(engine).lookingAt();
     String quorum = insertSettings.getOrDefault("insert_quorum", row.getString("quorum"));
-    // Either clock may be behind, as after a reboot.
+    // Use the later of the two clocks, because either may be behind, for example after a reboot.
     long ageMillis =
         Math.max(System.currentTimeMillis(), row.getLong("now_millis")) - block.sealedAtMillis();
     return new TableState(

@@ -12,17 +12,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Inserts blocks, and verifies that their rows exist after an attempt with an unknown outcome.
  *
- * <p>A token does not prove that the rows exist. ClickHouse logs it before it publishes the part,
- * so after a kill or a failed write the server discards each retry and reports success. Nor do the
- * rows prove that the token exists, because a power cut or a full window removes it. So a repeated
- * attempt has three steps:
+ * <p>A token does not prove that the rows exist. ClickHouse records the token before it publishes
+ * the part, so after a kill or a failed write it can discard every retry and report success. Nor do
+ * the rows prove that the token exists, because a power cut or a full deduplication window can
+ * remove it. A repeated attempt therefore has three steps:
  *
  * <ol>
- *   <li>{@link #isComplete}: if the token may be gone, look for the block instead of sending it.
- *   <li>{@link #send} the block. Only its token keeps an earlier attempt that still runs from
- *       writing it twice.
- *   <li>{@link #verify}: look for the block, and give it a new token if its rows are missing. A
- *       block is inserted atomically, so one row proves that it is there.
+ *   <li>{@link #isComplete}: if the token may have been lost, search for the block first, and stop
+ *       if it is there.
+ *   <li>{@link #send}: send the block with the same token, which is the only protection against an
+ *       earlier attempt that is still running.
+ *   <li>{@link #verify}: search for the block, and switch to a new token if its rows are missing. A
+ *       block is inserted atomically, so one row proves that all of it is there.
  * </ol>
  *
  * <p>{@code FaultOrdersTest} runs this class through every order of faults. Not thread-safe. A
@@ -33,16 +34,16 @@ public final class VerifyingInserter {
   private static final Logger LOG = LoggerFactory.getLogger(VerifyingInserter.class);
 
   /**
-   * An earlier attempt may still be running on the server, so a new token needs two misses in a
-   * row.
+   * How many consecutive searches must miss the block before it gets a new token. One is not
+   * enough, because an earlier attempt may still be running on the server.
    */
   private static final int MISSES_PER_TOKEN = 2;
 
   /** What is known about the earlier attempts for a block. */
   private enum History {
-    /** There was none. */
+    /** This is the first attempt. */
     NONE,
-    /** The server has reported no error, but a response is missing. */
+    /** An earlier attempt got no response, but the server has not reported an error. */
     UNANSWERED,
     /** The server has reported an error, or may have reported one to an earlier run of the task. */
     FAILED
@@ -55,7 +56,10 @@ public final class VerifyingInserter {
    */
   private record Attempts(BlockToken block, History history, int misses) {
 
-    /** A failed insert may explain the next miss, so the count for this token starts again. */
+    /**
+     * Records a failed insert. It restarts the count of misses for the current token, because the
+     * failed insert may be the reason for the next miss.
+     */
     Attempts after(Failed failure) {
       boolean failed = history == History.FAILED || failure.code() != 0;
       return new Attempts(
@@ -111,17 +115,25 @@ public final class VerifyingInserter {
     return block.sealedAtMillis() < unverifiedBeforeMillis || clockWentBack;
   }
 
-  /** Looks for a block whose token may be gone. If the table has it, completes the views. */
+  /**
+   * Returns whether the block is already written and need not be sent. Searches for it only if its
+   * token may have been lost, and backfills the views if the table has it.
+   */
   private boolean isComplete(SealedBlock block) throws QueryFailedException, InterruptedException {
     TableState state = table.stateSince(block);
     if (state.quorum()) {
-      return false; // rows on one replica prove no quorum, and even a duplicate insert waits for it
+      // Rows on one replica do not prove a quorum, whereas an insert waits for the quorum even if
+      // it is discarded as a duplicate.
+      return false;
     } else if (state.plain() && mode == DeliveryMode.EXACTLY_ONCE) {
-      return isCompleteInPlainTable(block, state); // the table would keep a second copy
+      // Without the token, a plain MergeTree would store the block twice.
+      return isCompleteInPlainTable(block, state);
     } else if (state.replicated()) {
-      return false; // the tokens are safe in Keeper
+      // The tokens are in Keeper, so they survive a power cut.
+      return false;
     } else {
-      return state.restarted() && isCompleteAfterRestart(block); // it may have been a power cut
+      // A restart may have been a power cut, which can lose tokens.
+      return state.restarted() && isCompleteAfterRestart(block);
     }
   }
 
@@ -182,7 +194,8 @@ public final class VerifyingInserter {
       return new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException(problem));
     }
     LOG.warn("{}: resending it with token {}", problem, attempts.token());
-    // Success is verified again: an earlier run of the task may have used this token as well.
+    // This insert is verified too, because an earlier run of the task may already have used the new
+    // token.
     return send(block);
   }
 
@@ -192,11 +205,15 @@ public final class VerifyingInserter {
     return new Written();
   }
 
-  /** Whether the block was certainly written under its token. In doubt, a loss is worse. */
+  /**
+   * Whether the block was certainly written, even though its rows cannot be found. If in doubt,
+   * returns false, because losing a block is worse than writing it twice.
+   */
   private boolean tokenHadPart(TableState state) {
-    // A part can be lost with its replica, and a duplicate that waits for its quorum then succeeds.
-    // On one server, only a kill or a failed write leaves a token without its part.
-    return !state.plain() // its merges keep every row
+    // On a single server, only a kill or a failed write leaves a token without its part. With
+    // replicas, a part can be lost together with its replica, and a duplicate insert that waits for
+    // the part's quorum then reports success.
+    return !state.plain() // its merges keep every row, so the search would find them
         && !state.replicated()
         && !state.restarted()
         && attempts.history() == History.UNANSWERED;

@@ -17,16 +17,16 @@ import org.apache.flink.api.connector.sink2.CommitterInitContext;
 /**
  * Inserts the blocks of a completed checkpoint.
  *
- * <p>After a restore Flink passes the blocks of the restored checkpoint again, even if they were
- * committed long ago. They are sent again with the same bytes and tokens.
+ * <p>After a restore, Flink passes in the blocks of the restored checkpoint again, even if they
+ * were committed long ago, and they are sent with the same bytes and tokens.
  *
- * <p>{@link #commit} returns when all blocks are in the table. Otherwise it throws, which fails the
- * job and leaves the blocks in the checkpoint. It retries by itself and does not use the signals of
- * {@code CommitRequest}: {@code signalFailedWith…} drops the block silently, and {@code retryLater}
- * retries ten times within milliseconds.
+ * <p>{@link #commit} either returns with all blocks in the table, or throws, which fails the job
+ * and leaves the blocks in the checkpoint. It does its own retries instead of using {@code
+ * CommitRequest}, because {@code signalFailedWith…} silently drops the block, and {@code
+ * retryLater} uses up its ten retries within milliseconds.
  */
 public final class BlockCommitter implements Committer<PendingBlock> {
-  /** How far the clock of another TaskManager, which sealed a block, may be ahead. */
+  /** How far the clock of the TaskManager that sealed a block may be ahead of this one's. */
   private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
   private final ParallelInserter inserter;
@@ -64,7 +64,7 @@ public final class BlockCommitter implements Committer<PendingBlock> {
       JobCheckpoints checkpoints,
       CommitterInitContext context) {
     InsertMetrics metrics = new InsertMetrics(context.metricGroup());
-    // A batch job repeats a commit without a checkpoint.
+    // A batch job has no checkpoint to restore, but it also repeats the commit after a failure.
     boolean restored =
         context.getRestoredCheckpointId().isPresent()
             || context.getTaskInfo().getAttemptNumber() > 0;
@@ -88,7 +88,8 @@ public final class BlockCommitter implements Committer<PendingBlock> {
     }
     List<PendingBlock> blocks = requests.stream().map(CommitRequest::getCommittable).toList();
     for (PendingBlock block : blocks) {
-      // The writer of this attempt may have sealed blocks before the committer was created.
+      // Count only restored blocks as resent, not those that this attempt's writer sealed before
+      // the committer was created.
       if (block.sealedAtMillis() < restoredAtMillis && !uncommitted.contains(block.token())) {
         metrics.resent();
       }
@@ -103,7 +104,10 @@ public final class BlockCommitter implements Committer<PendingBlock> {
     }
   }
 
-  /** A file counts against its limit until it is removed. */
+  /**
+   * Releases an in-memory block from the budget as soon as it is written. A block in a file counts
+   * against {@code maxBlockFilesBytes} until the file is deleted.
+   */
   private void written(PendingBlock block) {
     if (block instanceof SealedBlock) {
       uncommitted.committed(block.token());

@@ -9,15 +9,17 @@ import org.apache.flink.core.fs.Path;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /**
- * The job's settings for checkpoints. They are read while Flink builds the job graph, because the
- * context of a writer does not have them.
+ * The job's checkpoint settings. They are read while Flink builds the job graph, because a writer's
+ * context does not provide them.
  *
  * @param interval zero if the job takes no checkpoints
  * @param directory empty if it is not set
  */
 public record JobCheckpoints(Duration interval, String directory) implements Serializable {
 
-  /** For a sink that runs without its pre-commit topology. */
+  /**
+   * The fallback for a sink that runs without its pre-commit topology, which reads the settings.
+   */
   public static final JobCheckpoints UNKNOWN = new JobCheckpoints(Duration.ofMinutes(1), "");
 
   /** Reads the settings of a job. */

@@ -53,7 +53,10 @@ public final class JobValidator {
     return !batch && env.getCheckpointConfig().isCheckpointingEnabled();
   }
 
-  /** Flink calls such a source unbounded, although it ends. SQL's VALUES is an example. */
+  /**
+   * Whether the source wraps an InputFormat, as SQL's VALUES does. Flink reports such a source as
+   * unbounded, although it ends.
+   */
   private static boolean isInputFormat(Transformation<?> source) {
     return source instanceof LegacySourceTransformation<?> legacy
         && legacy.getOperatorFactory() instanceof InputFormatOperatorFactory;

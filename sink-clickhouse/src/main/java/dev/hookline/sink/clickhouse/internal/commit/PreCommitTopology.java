@@ -9,12 +9,12 @@ import org.apache.flink.streaming.runtime.partitioner.RescalePartitioner;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 
 /**
- * Puts writer and committer into separate tasks. Flink would chain them, and then one thread could
- * either encode rows or send blocks.
+ * Puts the writer and the committer into separate tasks. Flink would otherwise chain them, and a
+ * single thread would have to alternate between encoding rows and sending blocks.
  *
- * <p>The blocks of a checkpoint reach the committer before the checkpoint's barrier. The committer
- * accepts them after it has sent the blocks of the previous checkpoint, so it sends one checkpoint
- * at a time.
+ * <p>The blocks of a checkpoint reach the committer ahead of its barrier. The committer accepts
+ * them only after it has sent the blocks of the previous checkpoint, so it sends one checkpoint at
+ * a time.
  */
 public final class PreCommitTopology {
   private PreCommitTopology() {}
@@ -29,13 +29,13 @@ public final class PreCommitTopology {
   }
 
   /**
-   * Sends all blocks of a writer's subtask to one subtask of the committer. Flink counts the blocks
-   * of a checkpoint per writer subtask, and the committer that gets the count waits for all of
-   * them.
+   * Sends all blocks of a writer subtask to the same committer subtask. This is necessary because
+   * each writer subtask announces how many blocks it has for a checkpoint, and the committer that
+   * receives this count waits for all of them.
    *
-   * <p>Flink's own rescaling would distribute the blocks if the committer has more subtasks than
-   * the writer. That can happen: an autoscaler, an override or batch mode sets the parallelism of
-   * each.
+   * <p>Flink's own rescale partitioner would spread the blocks if the committer had more subtasks
+   * than the writer, which can happen when an autoscaler, an override or batch mode sets the two
+   * parallelisms separately.
    */
   private static final class SingleChannelPartitioner<T> extends RescalePartitioner<T> {
     private static final long serialVersionUID = 1L;

@@ -14,12 +14,12 @@ import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.connector.sink2.InitContext;
 
 /**
- * Tracks the blocks of one subtask that are sealed but not committed yet. It serves only limits and
- * metrics: Flink's state alone decides which blocks are sent.
+ * Tracks the blocks of one subtask that are sealed but not yet committed. It is used only for
+ * limits and metrics, and Flink's state alone decides which blocks are sent.
  *
- * <p>Flink does not notify a writer when its blocks are committed. But writer and committer of a
- * subtask usually run in the same JVM, where they share this object. If the committer runs
- * elsewhere, blocks are removed when the writer emits them.
+ * <p>Flink does not notify a writer when its blocks are committed, but a subtask's writer and
+ * committer usually run in the same JVM, where they share this object. If the committer runs
+ * elsewhere, blocks are no longer tracked once the writer has emitted them.
  *
  * <p>Thread-safe.
  */
@@ -27,11 +27,11 @@ public final class UncommittedBlocks {
   private static final Map<Key, UncommittedBlocks> SHARED = new HashMap<>();
 
   /**
-   * One attempt of one subtask of one sink.
+   * Identifies one attempt of one subtask of one sink.
    *
    * @param sinkId the id that a sink's writer and committer share
-   * @param subtasks the parallelism; if it differs, the committer with the same subtask number gets
-   *     the blocks of other writers, so the two must not share
+   * @param subtasks the parallelism. If it differs between writer and committer, the committer with
+   *     the same index receives other writers' blocks, so the two must not share an instance.
    */
   public record Key(UUID sinkId, JobID job, int subtask, int subtasks, int attempt) {
     /** Returns the key of the task with this context. */
@@ -66,8 +66,8 @@ public final class UncommittedBlocks {
    */
   public static UncommittedBlocks ofWriter(Key key) {
     UncommittedBlocks shared = acquire(key, false);
-    // After a JobManager failover attempts are numbered from 0 again, so an old attempt that is
-    // still being cancelled may have the same key.
+    // After a JobManager failover, attempts are numbered from 0 again, so an old attempt that is
+    // still being cancelled may have left blocks under the same key.
     shared.clear();
     return shared;
   }
@@ -159,8 +159,9 @@ public final class UncommittedBlocks {
   }
 
   /**
-   * Waits for the end of a commit that has run for at least a given time. The commit needs nothing
-   * from the writer, and ends or fails within its retry budget.
+   * Waits until the current commit ends, if it has already run for at least {@code age}. This
+   * cannot deadlock, because the commit needs nothing from the writer, and succeeds or fails within
+   * its retry budget.
    */
   public synchronized void awaitCommitOlderThan(Duration age) throws InterruptedException {
     while (committing

@@ -17,16 +17,16 @@ import org.apache.flink.core.fs.FileSystem.WriteMode;
 import org.apache.flink.core.fs.Path;
 
 /**
- * The files of one attempt of one writer. Its blocks are numbered in the order in which they are
- * committed.
+ * The directory with the block files of one attempt of one writer. Blocks are numbered in the order
+ * in which they are committed.
  *
- * <p>{@code 7_41.rowbinary.lz4} is block 7, which was written after the barrier of checkpoint 41.
- * The empty file {@code 7.committed} proves that all blocks up to 7 are in the table. It replaces
- * their files, and stays for the checkpoints and savepoints that still name them.
+ * <p>For example, {@code 7_41.rowbinary.lz4} is block 7, written after the barrier of checkpoint
+ * 41. The empty marker file {@code 7.committed} records that all blocks up to 7 are in the table.
+ * It replaces their files, and is kept for the checkpoints and savepoints that still refer to them.
  */
 record AttemptDirectory(Path path) {
 
-  /** Stands for the last barrier in a job that takes no checkpoints. */
+  /** Used in place of a checkpoint id in a job that takes no checkpoints. */
   static final long NO_CHECKPOINTS = -1;
 
   private static final int MAX_LISTINGS = 10;
@@ -65,7 +65,7 @@ record AttemptDirectory(Path path) {
     return file;
   }
 
-  /** Replaces all files up to a block's number with one marker. */
+  /** Replaces the block files and markers up to this block number with a single marker. */
   void markCommitted(long number) throws IOException {
     if (!isCommitted(number)) {
       create(marker(number), new byte[0]);
@@ -81,7 +81,10 @@ record AttemptDirectory(Path path) {
     return new Path(path, number + ".committed");
   }
 
-  /** Deletes the files from before a time, except the blocks that a checkpoint may name. */
+  /**
+   * Deletes the markers, and the blocks of jobs without checkpoints, that were last modified before
+   * the given epoch millis. Other blocks stay, because a checkpoint may refer to them.
+   */
   void deleteOlderThan(long millis) throws IOException {
     Set<Path> old =
         list(path).stream()
@@ -108,7 +111,10 @@ record AttemptDirectory(Path path) {
     return list(path).stream().flatMap(file -> Entry.of(file.getPath()).stream()).toList();
   }
 
-  /** Lists a directory that may not exist. File systems differ in how they report that. */
+  /**
+   * Lists a directory, and returns an empty list if it does not exist, which file systems report in
+   * different ways.
+   */
   static List<FileStatus> list(Path directory) throws IOException {
     FileSystem fileSystem = directory.getFileSystem();
     for (int attempt = 1; ; attempt++) {

@@ -21,8 +21,8 @@ public final class BlockFileReader {
   /**
    * Creates a reader.
    *
-   * @param root the directory of the sink's table. Files in another directory are read but left
-   *     alone, because the job that wrote them may still be running.
+   * @param root the block directory of the sink's table. Files elsewhere are read but never
+   *     deleted, because the job that wrote them may still be running.
    */
   public BlockFileReader(Optional<Path> root) {
     this.root = root;
@@ -43,7 +43,8 @@ public final class BlockFileReader {
       new DataInputStream(in).readFully(frame);
       return Optional.of(file.withFrame(frame));
     } catch (IOException e) {
-      // A marker is written before the files are deleted, so this order cannot miss both.
+      // A marker is written before its files are deleted, so looking for the file first and the
+      // marker second cannot miss both.
       AttemptDirectory directory = new AttemptDirectory(path.getParent());
       if (directory.isCommitted(number(path))) {
         return Optional.empty();
@@ -54,14 +55,15 @@ public final class BlockFileReader {
                       + " back, or restore an earlier checkpoint. To continue without these rows,"
                       + " create the empty file %s")
                   .formatted(file.withoutFrame(), path, e, directory.marker(number(path))));
-      // Not as the cause, because Flink shows the root cause.
+      // Suppressed instead of set as the cause, because Flink shows only the root cause.
       unreadable.addSuppressed(e);
       throw unreadable;
     }
   }
 
   /**
-   * Removes the files of blocks that are in the table, like all earlier blocks of their writers.
+   * Replaces the files of committed blocks with markers. All earlier blocks of the same writers
+   * must already be in the table, because a marker covers them too.
    */
   public void remove(List<PendingBlock> committed) throws IOException {
     Map<Path, Long> lastNumbers = new HashMap<>();

@@ -16,17 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the block files of one writer, and deletes those that earlier attempts have abandoned.
+ * Writes the block files of one writer, and deletes the files that earlier attempts have abandoned.
  *
- * <p>Each file has an owner: an id that a writer keeps in its state, and so passes on to the writer
- * that is restored from it. The files that an owner wrote after the restored checkpoint are
- * abandoned, because the job reads their rows again.
+ * <p>Each file has an <em>owner</em>, which is an id that the writer keeps in its state, so that a
+ * restored writer inherits it. The files that an owner wrote after the restored checkpoint are
+ * <em>abandoned</em>, because the job reads their rows again.
  *
  * <p>Not thread-safe.
  */
 public final class BlockFileWriter implements AutoCloseable {
 
-  /** How long a marker waits for a restore, and the files of a failed batch job for an operator. */
+  /**
+   * How long to keep markers, which a restore may need, and the files of a failed batch job, which
+   * an operator may need.
+   */
   private static final Duration RETENTION = Duration.ofDays(90);
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockFileWriter.class);
@@ -46,12 +49,15 @@ public final class BlockFileWriter implements AutoCloseable {
   private long emitted;
 
   /**
-   * Deletes the files that each owner has abandoned, except those of its newest attempt.
+   * Creates the writer, and deletes each owner's abandoned files. Those of an owner's newest
+   * attempt are kept until {@link #emitted()}.
    *
-   * @param root the directory of the sink's table
-   * @param owners at least one; the writer continues as the first
-   * @param restoredCheckpoint for a start without state 0, or empty if the job takes no checkpoints
-   * @param deletesExpired true for one subtask of the sink
+   * @param root the block directory of the sink's table
+   * @param owners at least one; new files belong to the first
+   * @param restoredCheckpoint the id of the restored checkpoint; 0 for a start without state, and
+   *     empty if the job takes no checkpoints
+   * @param deletesExpired whether to delete expired files too; true for only one subtask of the
+   *     sink
    */
   public BlockFileWriter(
       Path root, List<String> owners, OptionalLong restoredCheckpoint, boolean deletesExpired)
@@ -74,7 +80,8 @@ public final class BlockFileWriter implements AutoCloseable {
     for (String owner : owners) {
       List<AttemptDirectory> newestFirst =
           attempts.stream().filter(attempt -> attempt.name().startsWith(owner)).toList();
-      // If this task was paused while it started, the newest attempt is its successor.
+      // Keep the newest attempt's files for now. If this task was paused during startup, they may
+      // belong to the task that has replaced it.
       newestFirst.stream().findFirst().ifPresent(newestAttempts::add);
       deleteAbandoned(newestFirst.stream().skip(1).toList());
     }
@@ -107,9 +114,9 @@ public final class BlockFileWriter implements AutoCloseable {
   }
 
   /**
-   * Records that the committer gets the files so far, and deletes the remaining abandoned files. An
-   * attempt gets a barrier only while it is the current one, so its list cannot include a
-   * successor's directory.
+   * Records that all files so far have been handed to the committer, and deletes the remaining
+   * abandoned files. That is safe now, because only the current attempt receives a barrier, so none
+   * of the directories listed on startup can belong to a later attempt.
    */
   public void emitted() throws IOException {
     deleteAbandoned(newestAttempts);
@@ -126,7 +133,7 @@ public final class BlockFileWriter implements AutoCloseable {
     lastBarrier = checkpointId;
   }
 
-  /** Deletes the files since the last barrier, which no checkpoint names. */
+  /** Deletes the files written since the last barrier, because no checkpoint refers to them. */
   @Override
   public void close() {
     try {

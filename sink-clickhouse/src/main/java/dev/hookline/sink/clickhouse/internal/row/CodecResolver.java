@@ -31,7 +31,7 @@ public final class CodecResolver {
   private CodecResolver() {}
 
   /**
-   * Returns a type in the server's notation.
+   * Validates a type, and formats it as the server prints it.
    *
    * @throws IllegalArgumentException if the type is malformed or not supported
    */
@@ -41,7 +41,10 @@ public final class CodecResolver {
     return canonical;
   }
 
-  /** Returns a type without LowCardinality and SimpleAggregateFunction, which keep the format. */
+  /**
+   * Strips LowCardinality and SimpleAggregateFunction from a type, because they do not change its
+   * RowBinary format.
+   */
   public static String valueType(String type) {
     if (!type.contains("LowCardinality(") && !type.contains("SimpleAggregateFunction(")) {
       return type;
@@ -76,7 +79,7 @@ public final class CodecResolver {
     };
   }
 
-  /** Returns a type in the server's notation, without checking that it is supported. */
+  /** Formats a type as the server prints it, without checking that it is supported. */
   static String normalized(String type) {
     ParsedType parsed = ParsedType.parse(type);
     Matcher sized = SIZED_DECIMAL.matcher(parsed.name());
@@ -121,7 +124,8 @@ public final class CodecResolver {
       case "Array" -> new CompositeCodecs.ArrayCodec(codec(argument(parsed, 0, 1), row), row);
       case "Map" -> map(parsed, row);
       case "Tuple" -> tuple(parsed, row);
-      // An array of tuples. With flatten_nested = 1 the table has other columns instead.
+      // Nested is an array of tuples. With flatten_nested = 1, the table has a separate array
+      // column for each element instead.
       case "Nested" -> new CompositeCodecs.ArrayCodec(tuple(parsed, row), row);
       default ->
           parsed.arguments().isEmpty() ? withoutArguments(parsed, row) : withArguments(parsed, row);

@@ -66,7 +66,7 @@ final class CompositeCodecs {
       }
       RowBinaryFormatSerializer.writeSize(row, map.size());
       if (map.isEmpty()) {
-        return; // saves the iterator
+        return; // avoids allocating an iterator
       }
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         keyCodec.write(out, entry.getKey());
@@ -75,7 +75,7 @@ final class CompositeCodecs {
     }
   }
 
-  /** Writes the elements without their number. */
+  /** Writes the elements, without a length prefix. */
   record TupleCodec(List<ValueCodec> elements) implements ValueCodec {
     @Override
     public void write(RowBinaryFormatSerializer out, Object value) throws IOException {

@@ -9,7 +9,7 @@ final class DateTime64Codec implements ValueCodec {
   private static final Instant FIRST = Instant.parse("1900-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("2300-01-01T00:00:00Z");
 
-  /** In nanoseconds, later times do not fit into 64 bits. */
+  /** The upper limit at nanosecond precision, because later times do not fit into 64 bits. */
   private static final Instant END_OF_NANOS = Instant.parse("2262-04-11T00:00:00Z");
 
   private final RowBuffer row;

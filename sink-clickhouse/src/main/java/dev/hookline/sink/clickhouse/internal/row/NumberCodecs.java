@@ -59,7 +59,7 @@ final class NumberCodecs {
       } else {
         throw InvalidValueException.wrongType("BigDecimals and integers", value);
       }
-      // Rounding is the row mapper's decision.
+      // Never round here: that is up to the row mapper.
       if (number.stripTrailingZeros().scale() > scale) {
         throw new InvalidValueException("it has more than " + scale + " digits after the point");
       }
@@ -100,7 +100,7 @@ final class NumberCodecs {
     }
   }
 
-  /** Codec of Float32. Rounds a {@code double}, but not to infinity. */
+  /** Codec of Float32. Rounds a {@code double}, but rejects one that would overflow to infinity. */
   static final class Float32Codec implements ValueCodec {
     @Override
     public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
@@ -125,8 +125,9 @@ final class NumberCodecs {
   }
 
   /**
-   * Writes signed and unsigned integers. The client's method for UInt256 would write 128 bits only;
-   * its methods for signed integers write the lowest bits of any number.
+   * Writes a signed or unsigned integer of 128 or 256 bits. It uses the client's methods for signed
+   * integers, which write the lowest bits of any number, because the method for UInt256 writes only
+   * 128 bits.
    */
   private static void writeTwosComplement(
       RowBinaryFormatSerializer out, int bits, BigInteger number) throws IOException {

@@ -20,7 +20,7 @@ public record ParsedType(String name, List<String> arguments) {
   private static final Pattern ELEMENT =
       Pattern.compile("(`(?:[^`\\\\]|\\\\.)+`|[A-Za-z_][A-Za-z0-9_]*)\\s+(\\S.*)");
 
-  /** Parses a type or a call of a function. Throws IllegalArgumentException if it is malformed. */
+  /** Parses a type or a function call. Throws IllegalArgumentException if it is malformed. */
   public static ParsedType parse(String text) {
     String trimmed = text.strip();
     int open = trimmed.indexOf('(');

@@ -18,19 +18,22 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Derives a row's partition from the table's PARTITION BY. It reads the encoded row, which has the
- * values that the server gets. Rows of different partitions must never get equal keys.
+ * Computes a row's partition key from the table's PARTITION BY. It works on the encoded row, so it
+ * sees the same values as the server. Rows of different partitions must never get equal keys.
  *
  * @param schema the columns that the sink writes
  * @param stored the table's columns, by name
  */
 public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> stored) {
-  /** Other functions return a Date or DateTime, which overflows outside 1970 to 2105. */
+  /**
+   * The functions that work for any year. The others return a Date or DateTime, which overflows
+   * outside 1970 to 2105, so there each distinct value gets its own key.
+   */
   private static final Set<String> WITHOUT_OVERFLOW = Set.of("toYear", "toYYYYMM", "toYYYYMMDD");
 
   private static final long DAY_SECONDS = 86_400;
 
-  /** The partition of the row that an encoder has just encoded. */
+  /** Computes the partition key of the row that an encoder has just encoded. */
   public interface Key {
     /** Returns a value with equals and hashCode. */
     Object of(RowEncoder<?> row);
@@ -39,7 +42,10 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
   /** A column of the table. The default and the time zone are empty if it has none. */
   public record StoredColumn(String type, String defaultExpression, String zone) {}
 
-  /** The written column that a date or time comes from, and the zone of its calendar. */
+  /**
+   * The index of the written column that supplies a date or time, and the time zone in which to
+   * interpret it.
+   */
   private record Time(int column, ZoneId zone) {}
 
   /**
@@ -99,7 +105,10 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
     };
   }
 
-  /** Returns the argument of a function. The name of a time zone may follow a DateTime. */
+  /**
+   * Resolves a function's date or time argument. A DateTime may be followed by the name of a time
+   * zone.
+   */
   private Time argument(ParsedType call) {
     if (call.arguments().size() == 2
         && readsDateTime(call)
@@ -140,7 +149,7 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
   }
 
   private ToLongFunction<ByteBuffer> epochSeconds(int column) {
-    // The row has the written type, and the table may store a wider one.
+    // Decode with the type that the sink writes, because the table may store a wider one.
     String written = CodecResolver.valueType(schema.columns().get(column).type());
     String type = type(column).startsWith("Date") ? written : type(column);
     ParsedType parsed = ParsedType.parse(type);
@@ -160,7 +169,7 @@ public record PartitionExpression(TableSchema schema, Map<String, StoredColumn> 
     return column.zone().isEmpty() ? ZoneOffset.UTC : ZoneId.of(column.zone());
   }
 
-  /** The table's type of a written column. */
+  /** Returns the type that the table has for the written column with this index. */
   private String type(int column) {
     return stored.get(schema.columns().get(column).name()).type();
   }

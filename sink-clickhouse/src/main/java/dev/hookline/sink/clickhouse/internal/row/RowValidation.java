@@ -8,8 +8,8 @@ import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Sends invalid rows to a side output. The result depends on the value alone, so it is the same
- * after a restart.
+ * Sends invalid rows to a side output. Whether a row is valid depends only on its value, so the
+ * result is the same after a restart.
  *
  * @param <T> the stream's type
  */

@@ -12,7 +12,7 @@ import java.time.ZonedDateTime;
 final class TimeCodecs {
   private TimeCodecs() {}
 
-  /** Converts a value with or without a time zone. */
+  /** Converts an Instant, OffsetDateTime or ZonedDateTime to an Instant. */
   static Instant instant(Object value) {
     if (value instanceof Instant instant) {
       return instant;

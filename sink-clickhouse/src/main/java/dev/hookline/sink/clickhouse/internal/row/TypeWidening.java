@@ -31,7 +31,8 @@ public final class TypeWidening {
           "Date to Date32",
           "DateTime to DateTime64" ->
           true;
-      // Nanoseconds end in the year 2262, before the range of the other precisions.
+      // Precision 9 is not wider, because its range ends in 2262, earlier than that of the other
+      // precisions.
       case "DateTime64 to DateTime64" -> number(to, 0) > number(from, 0) && number(to, 0) < 9;
       case "Decimal to Decimal" ->
           number(to, 1) >= number(from, 1)

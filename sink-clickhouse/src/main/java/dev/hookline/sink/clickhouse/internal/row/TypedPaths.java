@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The typed paths of a JSON column. The server rejects a block if one value does not fit. */
+/**
+ * Validates the typed paths of a JSON column, because the server would reject the whole block if
+ * one value did not fit its path's type.
+ */
 final class TypedPaths {
   private static final Pattern LIMIT = Pattern.compile("max_dynamic_(paths|types) *= *\\d+");
   private static final Pattern PATH = Pattern.compile("(`[^`\\\\]+`|[\\w.]+)\\s+(.+)");
@@ -41,7 +44,9 @@ final class TypedPaths {
     }
   }
 
-  /** Returns a JSON type in the server's notation: the limits, and then the sorted paths. */
+  /**
+   * Formats a JSON type as the server prints it, with the limits first and then the sorted paths.
+   */
   static String canonical(ParsedType json) {
     List<String> arguments = new ArrayList<>();
     Map<String, String> paths = new TreeMap<>();

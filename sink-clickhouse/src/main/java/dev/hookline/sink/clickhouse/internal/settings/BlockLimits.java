@@ -20,7 +20,7 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
    */
   public static final int MAX_COMPRESSED_BYTES = 8_000_000;
 
-  /** More than the 4,800 months that a DateTime64 can hold. */
+  /** Enough for monthly partitions over the whole range of DateTime64, which is 4,800 months. */
   private static final int MAX_OPEN_PARTITIONS = 5000;
 
   /** ClickHouse splits an insert of more rows into several blocks. */
@@ -29,7 +29,10 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
   /** ClickHouse splits an insert of more bytes into several blocks. */
   private static final int SERVER_MAX_BYTES = 268_402_944;
 
-  /** Rejects a block that ClickHouse would split, because its retry would not be exact. */
+  /**
+   * Rejects limits at which ClickHouse would split a block, because such an insert cannot be
+   * retried safely.
+   */
   public BlockLimits {
     requireBetween("maxBlockRows", maxRows, 1, SERVER_MAX_ROWS);
     requireBetween("maxBlockBytes", maxBytes, 1024, SERVER_MAX_BYTES);

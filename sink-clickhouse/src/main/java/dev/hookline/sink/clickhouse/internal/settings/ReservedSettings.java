@@ -5,7 +5,10 @@ import java.util.TreeMap;
 
 /** The ClickHouse settings that the delivery guarantee depends on. Users cannot override them. */
 public final class ReservedSettings {
-  /** Sent with an insert if the server has it, which is since 26.2. Older servers reject it. */
+  /**
+   * Sent with each insert to servers that have this setting (26.2 and later). Older servers reject
+   * it.
+   */
   public static final String DEDUPLICATE_INSERT = "deduplicate_insert";
 
   /** Sent if the table has a JSON column, whose values the sink writes as text. */
@@ -28,12 +31,12 @@ public final class ReservedSettings {
           Map.entry("max_insert_block_size", "1048449"),
           Map.entry("min_insert_block_size_rows", "1048449"),
           Map.entry("min_insert_block_size_bytes", "268402944"),
-          // With its default 1 the values of a dropped column would vanish silently.
+          // With the default of 1, the values of a dropped column would be lost silently.
           Map.entry("input_format_skip_unknown_fields", "0"));
 
   /**
-   * Required in the user's profile. They are not sent, because a query cannot change them or some
-   * supported versions do not know them.
+   * Settings that the user's profile must have. The sink does not send them, because either a query
+   * cannot change them or some supported versions do not know them.
    */
   private static final Map<String, String> REQUIRED =
       Map.ofEntries(

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * All settings of a sink except its functions. {@code ClickHouseSinkBuilder} describes them.
+ * All settings of a sink except the user's functions. {@code ClickHouseSinkBuilder} describes them.
  *
- * @param shards one, unless the target is a Distributed table
+ * @param shards one entry, unless the target is a Distributed table
  * @param blocksDirectory empty for the default
  * @param rejectedBlocksDirectory empty if rejected blocks are not saved
  */

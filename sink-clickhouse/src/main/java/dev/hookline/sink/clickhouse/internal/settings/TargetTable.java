@@ -11,7 +11,7 @@ import java.util.Set;
  * @param schema the columns that the sink writes
  * @param partitionExpression the table's PARTITION BY; empty if it has none, null to read it from
  *     the table
- * @param strictViews the views of {@code database} that must be exact; null if all views must
+ * @param strictViews the views in {@code database} that must pass validation; null for all views
  */
 public record TargetTable(
     String database,
@@ -28,12 +28,15 @@ public record TargetTable(
     Objects.requireNonNull(schema, "schema is missing: the columns to write");
   }
 
-  /** Returns the target of an INSERT, with {@code ingest_block} even if that is MATERIALIZED. */
+  /**
+   * Returns the table name and a column list for an INSERT. The list names {@code ingest_block},
+   * which would otherwise be omitted if it is MATERIALIZED.
+   */
   public String quotedWithColumns() {
     return quoted() + " (* EXCEPT (ingest_block), ingest_block)";
   }
 
-  /** Returns the same target in another table, such as the local table of a shard. */
+  /** Returns a copy that refers to another table, such as the local table of a shard. */
   public TargetTable inTable(String database, String table) {
     return new TargetTable(database, table, schema, partitionExpression, strictViews);
   }

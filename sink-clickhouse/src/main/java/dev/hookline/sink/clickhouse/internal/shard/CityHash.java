@@ -5,8 +5,8 @@ import static java.lang.Long.rotateRight;
 import java.nio.ByteBuffer;
 
 /**
- * CityHash64 in version 1.0.2, by Geoff Pike and Jyrki Alakuijala. ClickHouse keeps that version,
- * while Java's libraries have 1.1, whose results differ.
+ * CityHash64 version 1.0.2, by Geoff Pike and Jyrki Alakuijala. ClickHouse still uses that version,
+ * whereas the Java libraries implement 1.1, which gives different results.
  */
 final class CityHash {
 
@@ -31,7 +31,7 @@ final class CityHash {
     return length <= CHUNK ? upTo64(in, length) : ofChunks(in, length);
   }
 
-  /** Hashes two hashes. */
+  /** Combines two hashes into one. */
   static long combine(long first, long second) {
     long multiplier = 0x9ddfea08eb382d69L;
     long a = mix((first ^ second) * multiplier);

@@ -18,8 +18,8 @@ public interface ShardRouter {
   default void blocksSealed() {}
 
   /**
-   * Routes as ClickHouse does: each shard has as many consecutive slots as its weight, and the
-   * remainder of the key chooses a slot.
+   * Routes rows as ClickHouse does: each shard gets as many consecutive slots as its weight, and
+   * the key modulo the number of slots selects one.
    */
   static ShardRouter byKey(
       List<Shard> shards, List<Integer> weights, ToLongFunction<RowEncoder<?>> key) {
@@ -32,7 +32,8 @@ public interface ShardRouter {
 
   /** Sends whole blocks to the shards in turn, in proportion to their weights. */
   static ShardRouter inTurn(List<Shard> shards, List<Integer> weights) {
-    // Random shares of a turn keep all subtasks and restarts from beginning with the same shard.
+    // Start each shard with a random fraction of a turn, so that subtasks and restarts do not all
+    // begin with the same shard.
     double[] turns = ThreadLocalRandom.current().doubles(shards.size()).toArray();
     Comparator<Shard> byLoad =
         Comparator.comparingDouble(shard -> turns[shard.index()] / weights.get(shard.index()));

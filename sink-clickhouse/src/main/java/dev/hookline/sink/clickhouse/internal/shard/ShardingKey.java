@@ -73,7 +73,10 @@ public record ShardingKey(TableSchema schema, Map<String, String> storedTypes) {
     return x ^ (x >>> 33);
   }
 
-  /** In a length, each byte but the last has its highest bit set. */
+  /**
+   * Skips a string's length prefix, a varint in which every byte but the last has its highest bit
+   * set.
+   */
   private static ByteBuffer withoutLength(ByteBuffer string) {
     int last = 0;
     while (string.get(last) < 0) {
@@ -107,7 +110,7 @@ public record ShardingKey(TableSchema schema, Map<String, String> storedTypes) {
     }
     String written = CodecResolver.valueType(schema.columns().get(index).type());
     String stored = CodecResolver.valueType(storedTypes.get(name));
-    // Further values of an enum do not change the numbers of the others.
+    // An enum may have more values in the table, because they do not change the existing numbers.
     boolean sameBytes =
         written.startsWith("Enum") ? stored.startsWith(typeName(index)) : stored.equals(written);
     if (!sameBytes) {

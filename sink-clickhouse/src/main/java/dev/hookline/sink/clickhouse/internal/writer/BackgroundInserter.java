@@ -69,7 +69,7 @@ final class BackgroundInserter implements AutoCloseable {
       running.get();
       running = null;
     } catch (ExecutionException e) {
-      // A failed insert stays in "running", so that the next call fails as well.
+      // Keep the failed future in "running", so that every later call fails too.
       if (e.getCause() instanceof IOException ioFailure) {
         throw ioFailure;
       }

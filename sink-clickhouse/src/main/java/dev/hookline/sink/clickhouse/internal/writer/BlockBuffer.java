@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a writer's sealed blocks until the next checkpoint: in memory up to {@code
- * maxUncommittedBytes}, and beyond that in files.
+ * Keeps a writer's sealed blocks until the next checkpoint, in memory up to {@code
+ * maxUncommittedBytes} and in files beyond that.
  *
- * <p>It never waits for a checkpoint, whose barrier may be queued behind the rows. It waits only
- * for a commit that is already running. Not thread-safe.
+ * <p>It never waits for a checkpoint to free memory, because the barrier may be queued behind the
+ * rows that are being written. It waits only for a commit that is already running. Not thread-safe.
  */
 final class BlockBuffer implements AutoCloseable {
 
@@ -52,8 +52,8 @@ final class BlockBuffer implements AutoCloseable {
   void addAll(List<SealedBlock> sealed) throws IOException, InterruptedException {
     for (SealedBlock block : sealed) {
       if (!fitsIntoMemory(block)) {
-        // If a commit takes longer than an interval, ClickHouse is slower than the stream, and each
-        // checkpoint would be larger than the previous one.
+        // Apply backpressure if a commit takes longer than a checkpoint interval. ClickHouse is
+        // then slower than the stream, and each checkpoint would be larger than the last.
         awaitCommitOlderThan(fitsIntoFiles(block) ? checkpointInterval : Duration.ZERO);
       }
       PendingBlock pending = fitsIntoMemory(block) ? block : writeFile(block);
@@ -65,8 +65,9 @@ final class BlockBuffer implements AutoCloseable {
   }
 
   /**
-   * Flink copies the blocks of a checkpoint several times, so each checkpoint gets only half of the
-   * budget. The other half is for the one that is being committed.
+   * Whether a block may stay in memory. If files are available, a checkpoint may use only half of
+   * the budget, because Flink copies its blocks several times. The other half is for the checkpoint
+   * that is being committed.
    */
   private boolean fitsIntoMemory(SealedBlock block) {
     long budget = settings.maxUncommittedBytes();

@@ -10,12 +10,11 @@ import org.apache.flink.api.common.operators.ProcessingTimeService;
 import org.apache.flink.api.connector.sink2.SinkWriter;
 
 /**
- * Inserts blocks at least once. All rows are flushed before a checkpoint, so the writer has no
- * state.
+ * The at-least-once writer. It flushes all rows before each checkpoint, so it has no state.
  *
- * <p>A full block is inserted in the background while the task fills the next block. If the next
- * block fills up first, the task waits. That causes backpressure and bounds memory. Checkpoints and
- * the flush timer wait until all rows are in the table.
+ * <p>A full block is inserted in the background while the task fills the next one. If that block
+ * fills up first, the task waits, which causes backpressure and bounds memory. Checkpoints and the
+ * flush timer wait until all rows are in the table.
  *
  * @param <T> the stream's type
  */

@@ -8,10 +8,11 @@ import org.apache.flink.api.connector.sink2.CommittingSinkWriter;
 import org.apache.flink.api.connector.sink2.StatefulSinkWriter;
 
 /**
- * Seals blocks and emits them to the committer at each checkpoint.
+ * The exactly-once writer, which seals blocks and emits them to the committer at each checkpoint.
  *
- * <p>If the task fails, the blocks since the last checkpoint are discarded. Their rows are read
- * again and sealed with new tokens. The writer's only state is the owner of its block files.
+ * <p>If the task fails, the blocks since the last checkpoint are discarded, and their rows are read
+ * again and sealed with new tokens. The writer's only state is the owner id of its block files (see
+ * {@code BlockFileWriter}).
  *
  * @param <T> the stream's type
  */

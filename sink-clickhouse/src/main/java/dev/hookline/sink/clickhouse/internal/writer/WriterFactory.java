@@ -86,7 +86,10 @@ public record WriterFactory<T>(
     return new SealingWriter<>(rowBatcher(connection), buffer, owners.get(0));
   }
 
-  /** The id is not random, so that it survives a failure before the next checkpoint. */
+  /**
+   * Returns the owner id for a new subtask's block files. It is deterministic, so that a subtask
+   * that fails before its first checkpoint gets the same id again and can delete its files.
+   */
   private static String newFileOwner(WriterInitContext context) {
     String subtask =
         "%s %s %s %s"
@@ -141,7 +144,8 @@ public record WriterFactory<T>(
   private WriterMetrics writerMetrics(WriterInitContext context) {
     RejectedBlockStore rejected =
         new RejectedBlockStore(settings.rejectedBlocksDirectory(), settings.target());
-    // Counts files, because a counter would forget the missing rows at the next restart.
+    // Count the files, because a counter would be reset by a restart while the rows are still
+    // missing.
     context.metricGroup().gauge("skippedBlocks", rejected.skippedBlocks()::getAsLong);
     return new WriterMetrics(context.metricGroup());
   }
@@ -162,7 +166,10 @@ public record WriterFactory<T>(
         invalidRows != null);
   }
 
-  /** Connects and checks the table. Flink's {@code createWriter} cannot throw an interrupt. */
+  /**
+   * Connects and checks the table. An interrupt becomes an IOException, because Flink's {@code
+   * createWriter} cannot throw InterruptedException.
+   */
   private ShardConnections connectAndCheck() throws IOException {
     try {
       return ShardConnections.open(settings, /* unverifiedBeforeMillis= */ 0);

@@ -5,7 +5,7 @@ import dev.hookline.sink.clickhouse.internal.commit.UncommittedBlocks;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.metrics.groups.SinkWriterMetricGroup;
 
-/** Flink metrics of a writer. The sink's README describes them. */
+/** The Flink metrics of a writer, which the sink's reference describes. */
 final class WriterMetrics {
   private final Counter rows;
   private final Counter bytes;
