@@ -4,7 +4,7 @@ import { element, replaceIfChanged } from "./dom.js";
 
 const TITLE = "Refused deliveries";
 const ABOUT =
-  "Of all organisations, since the gateway's start; with several gateways, of one of them. " +
+  "Counted for all organisations and gateways, since each gateway's start. " +
   "Nothing of a refused request is stored, so send it again after the fix. " +
   "The response, which most senders show, has the details. " +
   "Anyone who knows a URL can raise its counts.";

@@ -86,7 +86,7 @@ public final class WebhookAnalyticsMain {
     if (!env.getCheckpointConfig().isCheckpointingEnabled()) {
       throw new SettingException(
           "execution.checkpointing.interval",
-          "must be set in Flink's configuration: exact counts need checkpoints");
+          "must be set in Flink's configuration: exactly-once needs checkpoints");
     }
     if (env.getCheckpointConfig().getCheckpointingConsistencyMode()
         != CheckpointingMode.EXACTLY_ONCE) {

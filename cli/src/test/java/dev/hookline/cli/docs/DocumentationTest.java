@@ -157,7 +157,10 @@ class DocumentationTest {
     }
     documents.add(ROOT.resolve("dev/releases/README.md"));
     documents.add(ROOT.resolve("dev/stand-in-images/README.md"));
+    documents.add(ROOT.resolve("chaos-tests/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/README.md"));
+    documents.add(ROOT.resolve("sink-clickhouse/docs/reference.md"));
+    documents.add(ROOT.resolve("sink-clickhouse/docs/materialized-views.md"));
     documents.add(ROOT.resolve("sink-clickhouse-sql/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/example/README.md"));
     assertThat(documents).as("documents under " + ROOT).isNotEmpty();

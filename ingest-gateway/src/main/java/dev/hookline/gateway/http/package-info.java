@@ -1,4 +1,4 @@
-/** The gateway's two HTTP servers: one for webhooks, one for health and metrics. */
+/** The gateway's HTTP endpoint for webhooks. */
 @NullMarked
 package dev.hookline.gateway.http;
 
