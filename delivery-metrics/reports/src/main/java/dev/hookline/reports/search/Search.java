@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches one organisation. delivery-metrics/docs/web-page.md lists the accepted inputs. */
+/** Searches one organisation. delivery-metrics/docs/search.md lists the accepted inputs. */
 public final class Search {
 
   /** The maximum length of each list of a result. */
