@@ -55,7 +55,7 @@
 
   <properties>
     <!-- Hookline's version. It is written nowhere else. -->
-    <revision>0.4.0</revision>
+    <revision>0.5.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -85,40 +85,40 @@
     <flink.connector.kafka.version>5.0.0-2.2</flink.connector.kafka.version>
     <kafka.clients.version>4.2.2</kafka.clients.version>
     <kafka.broker.version>4.4.0</kafka.broker.version>
-    <javalin.version>7.2.3</javalin.version>
-    <!-- Newer than the Jetty that Javalin names, for its security fixes. -->
-    <jetty.version>12.1.15</jetty.version>
+    <javalin.version>7.3.0</javalin.version>
+    <!-- At least the Jetty that Javalin names; newer for security fixes. -->
+    <jetty.version>12.1.16</jetty.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
     <httpclient.version>5.7</httpclient.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jedis.version>8.0.2</jedis.version>
-    <clickhouse.client.version>0.10.0</clickhouse.client.version>
-    <jackson.version>2.22.4</jackson.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <clickhouse.client.version>0.11.2</clickhouse.client.version>
+    <jackson.version>2.23.1</jackson.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <mcp.version>1.1.5</mcp.version>
-    <jna.version>5.18.1</jna.version>
-    <log4j.version>2.25.5</log4j.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <uuid.generator.version>5.1.0</uuid.generator.version>
-    <caffeine.version>3.2.3</caffeine.version>
+    <jna.version>5.19.1</jna.version>
+    <log4j.version>2.26.1</log4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <uuid.generator.version>5.2.0</uuid.generator.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <!-- only for circuit breakers; it has no dependencies -->
     <failsafe.version>3.3.2</failsafe.version>
     <echarts.version>6.1.0</echarts.version>
     <echarts.sha256>681aff88cc1038c3fa941a3a53d1b177a52250b05335efc607d6105ae13be481</echarts.sha256>
-    <lz4.version>1.11.4</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <lz4.version>1.17.1</lz4.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <!-- only what the benchmarks compare with and measure by -->
     <flink.connector.jdbc.version>4.0.0-2.0</flink.connector.jdbc.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
-    <jgit.version>7.6.0.202603022253-r</jgit.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <!-- drives Debian's chromium-driver in the tests of the web page -->
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.28.0</google.java.format.version>
@@ -195,8 +195,15 @@
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
       <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient.version}</version></dependency>
-      <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><version>${clickhouse.client.version}</version></dependency>
-      <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><version>${clickhouse.client.version}</version></dependency>
+      <dependency>
+        <groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><version>${clickhouse.client.version}</version>
+        <!-- The sink asks for uncompressed responses, and the job has the zstd of Kafka's client. -->
+        <exclusions><exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><version>${clickhouse.client.version}</version>
+        <exclusions><exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
@@ -230,10 +237,10 @@
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
-      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.20.0</version></dependency>
-      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.21.0</version></dependency>
-      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
-      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.48.0</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.23.0</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version></dependency>
+      <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.54.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
       <dependency><groupId>jakarta.annotation</groupId><artifactId>jakarta.annotation-api</artifactId><version>3.0.0</version></dependency>
     </dependencies>
