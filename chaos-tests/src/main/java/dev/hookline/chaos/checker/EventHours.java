@@ -2,7 +2,10 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.simulator.traffic.DeliverySpec;
 
-/** Restates the rules of docs/reference/events.md#hourly-activity-per-person, independently of the product's code. */
+/**
+ * Restates the rules of docs/reference/events.md#hourly-activity-per-person, independently of the
+ * product's code.
+ */
 final class EventHours {
 
   private static final long HOUR_MILLIS = 3_600_000;

@@ -143,7 +143,7 @@ public final class ChaosStack implements AutoCloseable {
     }
     servers = closeLater(builder.servers(types).start());
     if (plan.brokers() > 1) {
-      progress.accept("Starting " + plan.brokers() + " brokers ...");
+      progress.accept("starting " + plan.brokers() + " brokers");
       String overrides = plan.hosts() ? HostSettings.KAFKA : "";
       brokers =
           closeLater(KafkaCluster.start(plan.dist().resolve("lib/kafka"), directory, overrides));
@@ -186,7 +186,7 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Applies the migrations, and creates the topics. */
   public void migrate() {
-    progress.accept("Migrating ...");
+    progress.accept("migrating");
     new Migrator(
             MigrationSettings.of(
                 URI.create(servers.clickHouse().httpUrl()),
@@ -198,7 +198,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private void startJob() {
-    progress.accept("Starting the job ...");
+    progress.accept("starting the job");
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_KAFKA", kafkaForClients(),
@@ -219,7 +219,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private void startGatewaysAndWorker() {
-    progress.accept("Starting the gateways, the worker and the console ...");
+    progress.accept("starting the gateways, the worker and the console");
     ServerLauncher launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
     for (int number = 1; number <= GATEWAYS; number++) {
       gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxyAddress("redis"))));

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Plays GitHub events in the simulator, and states the results that
- * docs/reference/events.md#hourly-activity-per-person prescribes. Only one field of a body has the event time. All
- * other times lie in other hours.
+ * docs/reference/events.md#hourly-activity-per-person prescribes. Only one field of a body has the
+ * event time. All other times lie in other hours.
  */
 final class GitHubEvents {
 

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Plays Jira events in the simulator, and states the results that docs/reference/events.md#hourly-activity-per-person
- * prescribes. Only one field of a body has the event time. All other times lie in other hours.
+ * Plays Jira events in the simulator, and states the results that
+ * docs/reference/events.md#hourly-activity-per-person prescribes. Only one field of a body has the
+ * event time. All other times lie in other hours.
  */
 final class JiraEvents {
 

@@ -64,7 +64,9 @@ final class GuideShell implements AutoCloseable {
     stack = new RunningStack(home, List.of(command.toString()), variables, "");
   }
 
-  /** Runs a guide, such as {@code sink-clickhouse/docs/materialized-views.md}, in a new terminal. */
+  /**
+   * Runs a guide, such as {@code sink-clickhouse/docs/materialized-views.md}, in a new terminal.
+   */
   void follow(String guide) throws IOException {
     Files.writeString(directory.resolve(".variables"), "");
     List<MatchResult> steps =

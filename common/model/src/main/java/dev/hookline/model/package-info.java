@@ -1,6 +1,6 @@
 /**
- * The objects that events are about: one record for each table. docs/read/views.md#objects describes
- * them.
+ * The objects that events are about: one record for each table. docs/read/views.md#objects
+ * describes them.
  */
 @NullMarked
 package dev.hookline.model;

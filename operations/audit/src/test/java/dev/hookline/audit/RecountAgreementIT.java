@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The job and the audit implement docs/reference/events.md independently. This test
- * compares their counts for GitHub's examples, our fixtures, and variants with unusual times and
- * accounts. Each body has its own organisation, so a difference identifies the body.
+ * The job and the audit implement docs/reference/events.md independently. This test compares their
+ * counts for GitHub's examples, our fixtures, and variants with unusual times and accounts. Each
+ * body has its own organisation, so a difference identifies the body.
  */
 class RecountAgreementIT {
 

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Computes the metric counts of GitHub events, as defined in docs/reference/events.md#hourly-activity-per-person. */
+/**
+ * Computes the metric counts of GitHub events, as defined in
+ * docs/reference/events.md#hourly-activity-per-person.
+ */
 final class GitHubCredits {
   /** Valid only if the action is closed. The pull request in a review event lacks this field. */
   static final String MERGED = "pull_request.merged";

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the metric counts of Jira events, as defined in docs/reference/events.md#hourly-activity-per-person.
- * Comments are not counted, so it does not matter that Server sends them twice ({@code
- * comment_created} and {@code jira:issue_updated}).
+ * Computes the metric counts of Jira events, as defined in
+ * docs/reference/events.md#hourly-activity-per-person. Comments are not counted, so it does not
+ * matter that Server sends them twice ({@code comment_created} and {@code jira:issue_updated}).
  */
 final class JiraCredits {
   static final String CREATOR = "issue.fields.creator";

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.command.StoredEventsWait;
@@ -66,7 +65,9 @@ final class GitDemo {
   void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
       run(stack.installation(), exit);
-      if (!exit) {
+      if (exit) {
+        stack.muteSteps();
+      } else {
         stack.awaitClosed();
       }
     }
@@ -77,12 +78,10 @@ final class GitDemo {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
     StoredEventsWait.run(installation, terminal);
-    try (Progress progress = terminal.progress("waiting")) {
-      progress.setStep("for the worker to link the commits to the tags");
-      Instant now = MetricsDemo.awaitFacts(installation);
-      // As 'hookline import git' does, so that the findings can be printed at once.
-      installation.writer().ifPresent(writer -> new FindingStore(writer).update(ORG, now));
-    }
+    terminal.log("waiting for the worker to link the commits to the tags");
+    Instant now = MetricsDemo.awaitFacts(installation);
+    // As 'hookline import git' does, so that the findings can be printed at once.
+    installation.writer().ifPresent(writer -> new FindingStore(writer).update(ORG, now));
     terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     RepositoryIdentity repository = countedAs(installation);
     JsonNode days =

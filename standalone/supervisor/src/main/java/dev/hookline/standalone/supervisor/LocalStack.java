@@ -77,7 +77,7 @@ final class LocalStack implements AutoCloseable {
   }
 
   private void migrate(Installation installation) {
-    progress.accept("Migrating ...");
+    progress.accept("applying the migrations");
     createdDatabase = InstallationMigrator.apply(installation).createdDatabase();
   }
 
@@ -101,7 +101,7 @@ final class LocalStack implements AutoCloseable {
 
   private void startProgram(Program program, Path config, String url, String adminUrl) {
     String name = program.label();
-    progress.accept("Starting " + name + " ...");
+    progress.accept("starting " + name);
     Map<String, String> environment =
         program == GATEWAY ? settings.environment() : settings.readerEnvironment();
     Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
@@ -150,7 +150,7 @@ final class LocalStack implements AutoCloseable {
   private void stopProgram(Program program) {
     ServerProcess process = programs.get(program);
     if (process != null) {
-      progress.accept("Stopping " + process.name() + " ...");
+      progress.accept("stopping " + process.name());
       process.close();
     }
   }

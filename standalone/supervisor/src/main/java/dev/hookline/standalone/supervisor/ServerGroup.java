@@ -100,7 +100,7 @@ public final class ServerGroup implements AutoCloseable {
    * @throws StandaloneException if it does not come up; the other components continue
    */
   public FlinkCluster startFlink(FlinkJob job, int taskManagers, StackCredentials credentials) {
-    options.progress.accept("Starting flink ...");
+    options.progress.accept("starting flink");
     // Not synchronized: the start takes seconds, and close() must not wait for it.
     FlinkCluster flink =
         FlinkCluster.builder(options.lib("flink"), options.directory, job)
@@ -134,7 +134,7 @@ public final class ServerGroup implements AutoCloseable {
     for (ManagedService service : running.values()) {
       opened.add(
           () -> {
-            options.progress.accept("Stopping " + service.name() + " ...");
+            options.progress.accept("stopping " + service.name());
             service.close();
           });
     }
@@ -171,7 +171,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   private ManagedService start(ServerType type) {
-    options.progress.accept("Starting " + type.label() + " ...");
+    options.progress.accept("starting " + type.label());
     return switch (type) {
       case KAFKA ->
           options

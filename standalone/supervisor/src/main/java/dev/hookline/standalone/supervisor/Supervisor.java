@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.FailureLine;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
-import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
@@ -52,20 +51,21 @@ public final class Supervisor implements AutoCloseable {
   private final Installation installation;
   private final LocalStack stack;
   private final FlinkClient flinkRest;
-  private final Consumer<String> step;
+  private final AtomicReference<String> lastStep = new AtomicReference<>("");
   private final Thread exitHook = new Thread(this::closeAtExit, "stop-stack");
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean closing = new AtomicBoolean();
   private final LogRotation logRotation;
+  private volatile Consumer<String> stepOutput;
   private StackState state;
   private @Nullable Watchdog watchdog;
   private volatile Optional<String> jobFailure = Optional.empty();
 
   private Supervisor(
-      CliContext context, StackSettings settings, DirectoryLock lock, Consumer<String> step) {
+      CliContext context, StackSettings settings, DirectoryLock lock, Consumer<String> stepOutput) {
     this.home = new StackDirectory(context.home());
     this.lock = lock;
-    this.step = step;
+    this.stepOutput = stepOutput;
     this.installation = Installation.load(home.installationFile(), context.environment());
     this.stack = new LocalStack(context, settings, this::step);
     this.flinkRest = new FlinkClient(installation.flink());
@@ -91,17 +91,6 @@ public final class Supervisor implements AutoCloseable {
    *     does not start; then what was started is stopped
    */
   public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
-    try (Progress progress = terminal.progress("starting")) {
-      AtomicReference<Consumer<String>> steps = new AtomicReference<>(progress::setStep);
-      Supervisor supervisor =
-          start(context, gatewayConfig, terminal, step -> steps.get().accept(step));
-      steps.set(terminal::log);
-      return supervisor;
-    }
-  }
-
-  private static Supervisor start(
-      CliContext context, Path gatewayConfig, Terminal terminal, Consumer<String> step) {
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     StackDirectory home = new StackDirectory(context.home());
     // A separate lock, because ServerGroup does not hold its lock while ports are chosen.
@@ -111,7 +100,7 @@ public final class Supervisor implements AutoCloseable {
             "a stack is up in %s: stop it with 'hookline down', or set HOOKLINE_HOME");
     Supervisor supervisor;
     try {
-      settings.prepare(step);
+      settings.prepare(terminal::log);
       settings
           .redisUnavailableReason()
           .ifPresent(
@@ -119,7 +108,7 @@ public final class Supervisor implements AutoCloseable {
                   terminal.log(
                       "running without Redis; events are still counted exactly once. " + reason));
       DurableFile.write(home.installationFile(), settings.installationFile().getBytes(UTF_8));
-      supervisor = new Supervisor(context, settings, lock, step);
+      supervisor = new Supervisor(context, settings, lock, terminal::log);
     } catch (IOException e) {
       close(lock);
       throw new UncheckedIOException("cannot write " + home.installationFile(), e);
@@ -181,7 +170,7 @@ public final class Supervisor implements AutoCloseable {
     if (reason.isEmpty() || RecordLoss.findIn(reason.get()).isPresent()) {
       return FlinkResult.of(reason);
     }
-    step("Waiting for the job: " + reason.get());
+    step("waiting for the job: " + reason.get());
     return FlinkResult.none(reason.get());
   }
 
@@ -217,6 +206,11 @@ public final class Supervisor implements AutoCloseable {
       throw HooklineException.error("the job does not run: " + jobFailure.get());
     }
     return this;
+  }
+
+  /** Prints no further steps, so that the caller's last words stay on the screen. */
+  public void muteSteps() {
+    stepOutput = step -> {};
   }
 
   public void awaitClosed() throws InterruptedException {
@@ -292,7 +286,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   private void step(String what) {
-    step.accept(what);
+    if (!what.equals(lastStep.getAndSet(what))) {
+      stepOutput.accept(what);
+    }
     if (closing.get()) {
       updateWhileStopping(current -> current.with(Phase.STOPPING, what));
     } else {

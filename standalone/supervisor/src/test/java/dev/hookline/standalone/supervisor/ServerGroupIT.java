@@ -75,7 +75,7 @@ class ServerGroupIT {
       lines.clear();
       stack.close();
     }
-    assertThat(lines).containsExactly("Stopping redis ...", "Stopping kafka ...");
+    assertThat(lines).containsExactly("stopping redis", "stopping kafka");
     assertThat(services).noneMatch(service -> isRunning(service.pid()));
     assertThat(services).allMatch(service -> Files.exists(service.log()));
     assertThat(data.resolve("pids")).isEmptyDirectory();
@@ -93,7 +93,7 @@ class ServerGroupIT {
           .hasMessageContaining("kafka cannot listen on 127.0.0.1:" + port)
           .hasMessageContaining("HOOKLINE_KAFKA_PORT")
           .hasMessageNotContaining("\n");
-      assertThat(lines).contains("Stopping redis ...");
+      assertThat(lines).contains("stopping redis");
       assertThat(data.resolve("pids")).isEmptyDirectory();
     }
   }

@@ -6,7 +6,6 @@ import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
@@ -108,7 +107,9 @@ public final class Demo {
       plugin.printResults(installation, terminal);
       DemoPrinter.nextSteps(terminal, plugin.commandsToTry(), installation.console(), exit);
       terminal.result(report.json());
-      if (!exit) {
+      if (exit) {
+        stack.muteSteps();
+      } else {
         stack.awaitClosed();
       }
       return report.exitCode();
@@ -192,17 +193,16 @@ public final class Demo {
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));
         Sender sender = new Sender(List.of(installation.gateway()), log);
         Traffic traffic =
-            new Traffic(sender, workload, workload.size(), /* perSecond= */ 0, MAX_IN_FLIGHT);
-        Progress progress = terminal.progress("sending")) {
+            new Traffic(sender, workload, workload.size(), /* perSecond= */ 0, MAX_IN_FLIGHT)) {
       INVALID_REQUESTS.forEach(
           invalid -> sendInvalid(invalid, workload.invalid(invalid), sender, log));
-      progress.setStep(
-          Cell.count(workload.size(), "webhook") + "; retrying until each has a final response");
+      terminal.log("sending " + Cell.count(workload.size(), "webhook") + ", some of them twice");
       traffic.start();
       if (kill != null) {
-        terminal.log("a TaskManager will be killed on purpose");
+
         Polling.await("the first responses", RESPONSE_TIMEOUT)
             .until(() -> traffic.finished() >= workload.size() * KILL_AFTER_SHARE);
+        terminal.log("killing a TaskManager during a checkpoint");
         killTaskManager(kill, json);
       }
       traffic.awaitResponses(RESPONSE_TIMEOUT);
@@ -249,17 +249,15 @@ public final class Demo {
 
   /** Audits only this run, so that an old log does not slow down the demo. */
   private AuditReport audit(Installation installation, Instant since) throws InterruptedException {
-    try (Progress progress = terminal.progress("auditing")) {
-      progress.setStep("waiting for the job to catch up, then comparing Kafka with ClickHouse");
-      AuditReport report =
-          new Audit(
-                  installation.connections(),
-                  Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
-                  CATCH_UP_TIMEOUT,
-                  step -> {})
-              .run();
-      AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
-      return report;
-    }
+    terminal.log("comparing Kafka with ClickHouse, once the job has caught up");
+    AuditReport report =
+        new Audit(
+                installation.connections(),
+                Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
+                CATCH_UP_TIMEOUT,
+                step -> {})
+            .run();
+    AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
+    return report;
   }
 }

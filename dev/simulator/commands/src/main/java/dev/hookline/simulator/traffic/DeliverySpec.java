@@ -17,7 +17,8 @@ import java.util.Map;
  * @param payloadTimeMillis the payload's event time in epoch millis; 0 if it has none
  * @param expectation the required outcome
  * @param person the person whose hourly activity it counts towards; empty for no person
- * @param contributions metric to amount, by docs/reference/events.md#hourly-activity-per-person; empty for none
+ * @param contributions metric to amount, by docs/reference/events.md#hourly-activity-per-person;
+ *     empty for none
  */
 public record DeliverySpec(
     String identity,

@@ -168,6 +168,9 @@ class DemoIT {
       TestReporter reporter) throws IOException {
     assertThat(output())
         .contains("demo passed:", "7 invalid refused", "Open the web page: http://127.0.0.1:");
+    assertThat(output().lines().filter(line -> line.startsWith("hookline: starting ")))
+        .contains("hookline: starting kafka")
+        .doesNotHaveDuplicates();
 
     JsonNode demo =
         new ObjectMapper()

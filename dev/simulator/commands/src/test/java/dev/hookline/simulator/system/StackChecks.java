@@ -99,7 +99,7 @@ abstract class StackChecks {
     assertThat(stack.state().phase()).isEqualTo(Phase.DOWN);
     assertThat(stack.succeed("down", "--json").path("stopped")).isEmpty();
     assertThat(Files.readString(demo.log()))
-        .containsSubsequence("Stopping gateway", "Stopping flink", "Stopping kafka");
+        .containsSubsequence("stopping gateway", "stopping flink", "stopping kafka");
   }
 
   /** The response to the first acknowledged attempt. */

@@ -50,7 +50,7 @@ public record DebianPackage(String name, String remedy) {
         root,
         progress,
         work -> {
-          progress.accept("Downloading Debian's " + name + " (once, into " + root + ") ...");
+          progress.accept("downloading Debian's " + name + " (once, into " + root + ")");
           Path unpacked = Files.createDirectory(work.resolve("unpacked"));
           for (Path deb : download(aptGet, work, progress)) {
             List<String> unpack = List.of(dpkg, "-x", deb.toString(), unpacked.toString());
@@ -101,7 +101,7 @@ public record DebianPackage(String name, String remedy) {
     Path directory = Files.createDirectory(work.resolve("first"));
     CommandOutput output = download(aptGet, List.of(), directory);
     if (output.exitCode() != 0) {
-      progress.accept(output.lastLine() + ": trying again after apt-get update ...");
+      progress.accept(output.lastLine() + ": trying again after apt-get update");
       Files.createDirectories(work.resolve("lists/partial"));
       List<String> options =
           List.of(

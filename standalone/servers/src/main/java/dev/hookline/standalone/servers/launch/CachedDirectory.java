@@ -51,7 +51,7 @@ public final class CachedDirectory {
         try (FileChannel channel =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
           if (!tryLock(channel)) {
-            progress.accept("Waiting for another download ...");
+            progress.accept("waiting for another download");
             BoundedWait.until("the lock " + lock, LOCK_TIMEOUT, () -> tryLock(channel));
           }
           if (!Files.isDirectory(directory)) {

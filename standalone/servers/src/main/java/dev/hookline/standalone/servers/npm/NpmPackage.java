@@ -86,13 +86,13 @@ public record NpmPackage(String name, String version, String integrity, String p
         directory,
         progress,
         work -> {
-          progress.accept("Downloading " + id() + " with npm (once, into " + directory + ") ...");
+          progress.accept("downloading " + id() + " with npm (once, into " + directory + ")");
           Path tarball = pack(npm, work, progress);
           if (!MessageDigest.isEqual(sha512(tarball), checksum(integrity))) {
             throw new StandaloneException(
                 id() + ": the downloaded package does not have the checksum " + integrity);
           }
-          progress.accept("Unpacking " + id() + " ...");
+          progress.accept("unpacking " + id());
           CommandOutput.check(
               work, UNPACK_TIMEOUT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
           return work.resolve("package");
@@ -108,7 +108,7 @@ public record NpmPackage(String name, String version, String integrity, String p
     try {
       CommandOutput.check(work, DOWNLOAD_TIMEOUT, pack);
     } catch (StandaloneException e) {
-      progress.accept("npm could not download " + id() + "; trying again ...");
+      progress.accept("npm could not download " + id() + "; trying again");
       try {
         CommandOutput.check(work, DOWNLOAD_TIMEOUT, pack);
       } catch (StandaloneException secondFailure) {

@@ -48,7 +48,7 @@ class DebianPackageTest {
     } finally {
       threads.shutdownNow();
     }
-    assertThat(progress.stream().filter(line -> line.startsWith("Downloading"))).hasSize(1);
+    assertThat(progress.stream().filter(line -> line.startsWith("downloading"))).hasSize(1);
   }
 
   /** The lists name a file that the mirror has replaced, until they are updated. */

@@ -95,7 +95,7 @@ class NpmPackageTest {
     } finally {
       threads.shutdownNow();
     }
-    assertThat(progress.stream().filter(line -> line.startsWith("Downloading"))).hasSize(1);
+    assertThat(progress.stream().filter(line -> line.startsWith("downloading"))).hasSize(1);
   }
 
   @Test
