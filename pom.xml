@@ -94,7 +94,8 @@
     <httpcore.version>5.5.1</httpcore.version>
     <jedis.version>8.0.2</jedis.version>
     <clickhouse.client.version>0.11.2</clickhouse.client.version>
-    <jackson.version>2.23.1</jackson.version>
+    <!-- 2.23 refuses overlong UTF-8, so the job would reject events that an earlier gateway has accepted. -->
+    <jackson.version>2.22.4</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <mcp.version>1.1.5</mcp.version>
