@@ -57,8 +57,10 @@ public final class ChaosMain implements Callable<Integer> {
           "The number of fault schedules to run (default: 3, or with --minutes as many as fit).")
   private Integer schedules;
 
-  @Option(names = "--minutes", paramLabel = "M", description =
-      "Do not start another schedule after this many minutes.")
+  @Option(
+      names = "--minutes",
+      paramLabel = "M",
+      description = "Do not start another schedule after this many minutes.")
   private Integer minutes;
 
   @Option(
@@ -78,12 +80,16 @@ public final class ChaosMain implements Callable<Integer> {
               + " and clock skew to the faults. Needs root and nftables.")
   private boolean hosts;
 
-  @Option(names = "--mutants", description =
-      "Test the checkers by running them against deliberately broken versions of Hookline.")
+  @Option(
+      names = "--mutants",
+      description =
+          "Test the checkers by running them against deliberately broken versions of Hookline.")
   private boolean mutants;
 
-  @Option(names = "--report", paramLabel = "FILE", description =
-      "Write the report to this file as JSON.")
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write the report to this file as JSON.")
   private Path reportFile;
 
   @Option(names = "--json", description = "Print the report as JSON.")

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The pipeline's kinds of fault. chaos-tests/README.md#faults describes each one and the proof
- * of its effect.
+ * The pipeline's kinds of fault. chaos-tests/README.md#faults describes each one and the proof of
+ * its effect.
  */
 public enum PipelineFault implements FaultKind {
   KILL_GATEWAY(Requirement.ANY, GATEWAY),

@@ -27,8 +27,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class BackupCommand extends JsonCommand {
 
-  @Parameters(arity = "0..1", paramLabel = "list", description =
-      "List the completed backups instead of making one.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "list",
+      description = "List the completed backups instead of making one.")
   private @Nullable String action;
 
   @Option(names = "--full", description = "Make a full backup, even if a recent one exists.")

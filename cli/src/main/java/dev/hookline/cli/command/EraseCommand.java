@@ -47,9 +47,11 @@ public final class EraseCommand extends JsonCommand {
       description = "The logins, names or e-mail addresses of one person.")
   private List<String> given = new ArrayList<>();
 
-  @Option(names = "--only", description =
-      "Erase only the given strings, without searching for the person's other logins,"
-          + " names and addresses.")
+  @Option(
+      names = "--only",
+      description =
+          "Erase only the given strings, without searching for the person's other logins,"
+              + " names and addresses.")
   private boolean only;
 
   @Option(

@@ -39,8 +39,10 @@ public final class OutboxCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "The id of a single message.")
     private @Nullable String id;
 
-    @Option(names = "--to", paramLabel = "NAME", description =
-        "Only messages for this destination.")
+    @Option(
+        names = "--to",
+        paramLabel = "NAME",
+        description = "Only messages for this destination.")
     private @Nullable String to;
 
     @Option(
@@ -127,8 +129,7 @@ public final class OutboxCommand {
   }
 
   @Command(
-      description =
-          "Retry failed, held or pending messages, and enable their destination again.",
+      description = "Retry failed, held or pending messages, and enable their destination again.",
       mixinStandardHelpOptions = true)
   void retry(@Mixin Options options) {
     change(options, "retried", "", outbox -> outbox.retry(options.selection()));

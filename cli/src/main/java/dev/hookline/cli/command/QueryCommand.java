@@ -22,9 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "query",
     description = "Run one SQL statement as the read-only analyst user.",
-    footer = {"",
-        "Query the views, whose names begin with v_. To list them, run: hookline query"
-            + " 'SHOW TABLES'"})
+    footer = {
+      "",
+      "Query the views, whose names begin with v_. To list them, run: hookline query"
+          + " 'SHOW TABLES'"
+    })
 public final class QueryCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "SQL", description = "The statement.")

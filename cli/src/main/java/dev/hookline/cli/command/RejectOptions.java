@@ -12,8 +12,10 @@ import picocli.CommandLine.Parameters;
 /** The options that select rejects. */
 final class RejectOptions {
 
-  @Parameters(paramLabel = "ID", arity = "0..*", description =
-      "The id of a reject as 'rejects list' prints it, such as 3/17.")
+  @Parameters(
+      paramLabel = "ID",
+      arity = "0..*",
+      description = "The id of a reject as 'rejects list' prints it, such as 3/17.")
   private List<String> ids = new ArrayList<>();
 
   @Option(names = "--all", description = "Select all open rejects.")

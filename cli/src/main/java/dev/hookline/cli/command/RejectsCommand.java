@@ -74,8 +74,9 @@ public final class RejectsCommand {
   @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)
   void show(
       @Mixin Options options,
-      @Parameters(paramLabel = "ID", description =
-          "The id of a reject as 'rejects list' prints it, such as 3/17.")
+      @Parameters(
+              paramLabel = "ID",
+              description = "The id of a reject as 'rejects list' prints it, such as 3/17.")
           String id) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = RejectFilter.of(id);

@@ -25,12 +25,15 @@ public final class TableCommand {
   @Command(
       name = "draft",
       description = "Print a table definition inferred from the latest 1,000 payloads.",
-      footer = {"",
-          "Save the output as conf/tables/NAME.yaml, and run 'hookline migrate' to create"
-              + " the table. See docs/read/typed-tables.md."})
+      footer = {
+        "",
+        "Save the output as conf/tables/NAME.yaml, and run 'hookline migrate' to create"
+            + " the table. See docs/read/typed-tables.md."
+      })
   static final class Draft extends InstallationCommand {
-    @Parameters(paramLabel = "SOURCE", description =
-        "The source, such as stripe, custom-billing or github.")
+    @Parameters(
+        paramLabel = "SOURCE",
+        description = "The source, such as stripe, custom-billing or github.")
     private String source;
 
     @Option(

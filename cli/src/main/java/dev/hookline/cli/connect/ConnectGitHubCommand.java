@@ -23,8 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "github",
     description = "Create a GitHub App that sends the webhooks.",
-    footer = {"",
-        "The exit code is 1 if the setup is not finished yet. Run the command again to continue."})
+    footer = {
+      "",
+      "The exit code is 1 if the setup is not finished yet. Run the command again to continue."
+    })
 public class ConnectGitHubCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "OWNER", description = "The organisation or account at GitHub.")
@@ -36,8 +38,9 @@ public class ConnectGitHubCommand extends InstallationCommand {
       description = "The gateway's public address, such as https://hooks.example.com.")
   private Optional<String> url = Optional.empty();
 
-  @Option(names = "--org", description =
-      "The organisation's name in Hookline. Default: OWNER in lower case.")
+  @Option(
+      names = "--org",
+      description = "The organisation's name in Hookline. Default: OWNER in lower case.")
   private Optional<String> org = Optional.empty();
 
   @Option(names = "--personal", description = "OWNER is a personal account.")
@@ -49,13 +52,17 @@ public class ConnectGitHubCommand extends InstallationCommand {
       description = "The URL of a GitHub Enterprise Server, such as https://github.example.com.")
   private Optional<String> server = Optional.empty();
 
-  @Option(names = "--port", description =
-      "The port on 127.0.0.1 of the setup page that you open in a browser. Default: any"
-          + " free port.")
+  @Option(
+      names = "--port",
+      description =
+          "The port on 127.0.0.1 of the setup page that you open in a browser. Default: any"
+              + " free port.")
   private int port;
 
-  @Option(names = "--code", description =
-      "Continue the setup with the code that GitHub returned when it created the App.")
+  @Option(
+      names = "--code",
+      description =
+          "Continue the setup with the code that GitHub returned when it created the App.")
   private Optional<String> code = Optional.empty();
 
   @Option(

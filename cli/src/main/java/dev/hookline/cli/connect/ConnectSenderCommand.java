@@ -83,7 +83,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
         .footer(
             "%nThese senders' events can be queried in SQL, but do not feed the metrics:",
             String.join(", ", names),
-                "%nIt is safe to run 'connect' again. See docs/connect/providers.md.");
+            "%nIt is safe to run 'connect' again. See docs/connect/providers.md.");
   }
 
   /** Returns whether a run without {@code --secret} generates the first secret. */

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes and decodes records in version 1 of the wire format. The key is
- * {@link EventIdentity#toString()}, the value is the body as received, and the rest is in the
- * {@link Headers}.
+ * Encodes and decodes records in version 1 of the wire format. The key is {@link
+ * EventIdentity#toString()}, the value is the body as received, and the rest is in the {@link
+ * Headers}.
  *
  * <p>Golden files in the tests pin the format, because a change would make the records that are
  * already in Kafka unreadable.

@@ -146,10 +146,10 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Reads the fields from the payload in the form in which it will be stored, so that
-   * {@code hookline rebuild} later produces the same objects. The stored form can differ from the
-   * received one, because the parser accepts some invalid UTF-8, such as overlong encodings, which
-   * is stored as U+FFFD.
+   * Reads the fields from the payload in the form in which it will be stored, so that {@code
+   * hookline rebuild} later produces the same objects. The stored form can differ from the received
+   * one, because the parser accepts some invalid UTF-8, such as overlong encodings, which is stored
+   * as U+FFFD.
    *
    * @param stored null if the payload is too large to store
    */

@@ -34,9 +34,9 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
  * @param tables the sink of each object table, by table name; these sinks must have neither state
  *     nor a committer
  * @param watched the sinks whose materialized views are checked periodically. Views that could
- *     count a block twice or miss it are listed in the {@code inexactViews} gauge, which
- *     {@code hookline status} reads. The check runs here because an unused table has no writer that
- *     could run it.
+ *     count a block twice or miss it are listed in the {@code inexactViews} gauge, which {@code
+ *     hookline status} reads. The check runs here because an unused table has no writer that could
+ *     run it.
  */
 public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?>> watched)
     implements Sink<EncodedEvent> {

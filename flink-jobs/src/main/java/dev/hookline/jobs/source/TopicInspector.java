@@ -16,8 +16,8 @@ public interface TopicInspector extends AutoCloseable {
 
   /**
    * Like {@link #describe}, but asks every running replica and returns the highest end offsets,
-   * because a leader that is cut off from the other brokers reports stale ones. Returns
-   * {@link Unknown} unless each of them answers within the timeout.
+   * because a leader that is cut off from the other brokers reports stale ones. Returns {@link
+   * Unknown} unless each of them answers within the timeout.
    */
   TopicState describeThroughReplicas(Duration timeout);
 

@@ -167,8 +167,8 @@ final class DeliveryValidator {
   }
 
   /**
-   * Checks that Content-Encoding and Content-Type are supported. Once this check has passed,
-   * {@link #contentType} never returns empty.
+   * Checks that Content-Encoding and Content-Type are supported. Once this check has passed, {@link
+   * #contentType} never returns empty.
    */
   Optional<WebhookResponse> validateMediaType(Delivery delivery) {
     String encoding = delivery.headers().first("Content-Encoding").orElse("identity").strip();

@@ -93,8 +93,8 @@ final class InFlightLimiter {
 
   /**
    * A request's slot and its reserved memory. The two are released separately, because the Kafka
-   * producer may still hold the body after the response has been sent. {@link #exit} and
-   * {@link #releaseAll} are idempotent.
+   * producer may still hold the body after the response has been sent. {@link #exit} and {@link
+   * #releaseAll} are idempotent.
    */
   final class Permit {
     private volatile Runnable onEviction = () -> {};

@@ -126,9 +126,8 @@ final class WebhookHandler {
   }
 
   /**
-   * Handles a delivery whose signature is valid. Only these deliveries are counted in
-   * {@link RecentFailures}, so that an unauthenticated client cannot make the status report a
-   * failure.
+   * Handles a delivery whose signature is valid. Only these deliveries are counted in {@link
+   * RecentFailures}, so that an unauthenticated client cannot make the status report a failure.
    */
   private PendingResponse handleVerified(
       Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {

@@ -3,9 +3,9 @@ package dev.hookline.gateway.idempotency;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stores claims, which are the gateway's idempotency keys. A claim goes from absent to
- * {@code pending} (short-lived, with an owner) and then to {@code done} (long-lived). Each
- * transition is atomic. Thread-safe.
+ * Stores claims, which are the gateway's idempotency keys. A claim goes from absent to {@code
+ * pending} (short-lived, with an owner) and then to {@code done} (long-lived). Each transition is
+ * atomic. Thread-safe.
  *
  * <p>The returned futures do not fail if the store is unavailable. They complete within the store's
  * timeout, possibly on the store's own thread, so callbacks must not block.

@@ -136,9 +136,8 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   /**
    * Sends a record and classifies any error. If the callback runs before {@code send} returns, the
-   * producer has not accepted the record, so the outcome is {@code Failed}. A later error is
-   * {@code Failed} only if it proves that no broker has written the record, and {@code Unknown}
-   * otherwise.
+   * producer has not accepted the record, so the outcome is {@code Failed}. A later error is {@code
+   * Failed} only if it proves that no broker has written the record, and {@code Unknown} otherwise.
    */
   private void send(
       WebhookRecord record, long deadlineNanos, CompletableFuture<PublishOutcome> outcome) {

@@ -3,8 +3,8 @@ package dev.hookline.gateway.publish;
 import java.time.Duration;
 
 /**
- * The producer's timeouts, derived from the timeout of an HTTP request. {@code maxBlock} and
- * {@code delivery} add up to less than that timeout, so the producer reports its outcome before the
+ * The producer's timeouts, derived from the timeout of an HTTP request. {@code maxBlock} and {@code
+ * delivery} add up to less than that timeout, so the producer reports its outcome before the
  * request times out.
  *
  * @param maxBlock {@code max.block.ms}

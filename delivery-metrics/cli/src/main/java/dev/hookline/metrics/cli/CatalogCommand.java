@@ -54,8 +54,8 @@ public final class CatalogCommand {
       description = "Apply a catalog, and print what it changes.",
       mixinStandardHelpOptions = true)
   void apply(
-      @Parameters(paramLabel = "FILE", description =
-          "The catalog file, such as conf/catalog.yaml.") Path file,
+      @Parameters(paramLabel = "FILE", description = "The catalog file, such as conf/catalog.yaml.")
+          Path file,
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
       @Mixin InstallationOption installationOption) {
     Terminal terminal = context.terminal(false);
@@ -117,8 +117,8 @@ public final class CatalogCommand {
       description = "Validate a catalog's keys and values. Needs no installation.",
       mixinStandardHelpOptions = true)
   void check(
-      @Parameters(paramLabel = "FILE", description =
-          "The catalog file, such as conf/catalog.yaml.") Path file) {
+      @Parameters(paramLabel = "FILE", description = "The catalog file, such as conf/catalog.yaml.")
+          Path file) {
     CatalogDocument.load(file);
     context.terminal(false).print(file + " is valid");
   }

@@ -37,8 +37,9 @@ public final class FindingsCommand extends JsonCommand {
   @Option(names = "--team", description = "Only the findings of this team and its services.")
   private String team = "";
 
-  @Option(names = "--refresh", description =
-      "Compute the findings now, instead of waiting for the worker's hourly run.")
+  @Option(
+      names = "--refresh",
+      description = "Compute the findings now, instead of waiting for the worker's hourly run.")
   private boolean refresh;
 
   @Override

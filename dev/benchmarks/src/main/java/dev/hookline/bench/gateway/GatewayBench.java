@@ -67,8 +67,10 @@ public final class GatewayBench extends Benchmark {
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 8;
 
-  @Option(names = "--warmup", paramLabel = "N", description =
-      "Seconds of warm-up before each variant.")
+  @Option(
+      names = "--warmup",
+      paramLabel = "N",
+      description = "Seconds of warm-up before each variant.")
   private int warmUpSeconds = 30;
 
   private ServerGroup stack;

@@ -73,8 +73,10 @@ public final class SinkBench extends Benchmark {
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 30;
 
-  @Option(names = "--warmup", paramLabel = "N", description =
-      "Seconds of warm-up before each measurement.")
+  @Option(
+      names = "--warmup",
+      paramLabel = "N",
+      description = "Seconds of warm-up before each measurement.")
   private int warmup = 15;
 
   @Option(

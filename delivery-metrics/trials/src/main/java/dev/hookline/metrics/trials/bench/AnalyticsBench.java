@@ -73,8 +73,10 @@ public final class AnalyticsBench extends Benchmark {
   @Option(names = "--events", paramLabel = "N", description = "Approximate number of events.")
   private long events = 10_500_000;
 
-  @Option(names = "--monorepo", paramLabel = "N", description =
-      "The number of pull requests in the monorepo.")
+  @Option(
+      names = "--monorepo",
+      paramLabel = "N",
+      description = "The number of pull requests in the monorepo.")
   private long monorepoSize = 100_000;
 
   /** Two repositories, so that two accounts with one login are active. */
