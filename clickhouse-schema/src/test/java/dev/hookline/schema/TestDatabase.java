@@ -9,6 +9,7 @@ import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test's database on a shared server. */
@@ -90,9 +91,19 @@ public final class TestDatabase implements AutoCloseable {
   /** Runs a query with this database as the default. */
   public List<String> rows(Sql sql) {
     QuerySettings inDatabase = new QuerySettings().setDatabase(settings.database());
-    return client.queryAll(sql.text(), new HashMap<>(sql.parameters()), inDatabase).stream()
+    Map<String, Object> parameters = new HashMap<>();
+    sql.parameters().forEach((name, value) -> parameters.put(name, new Escaped(value)));
+    return client.queryAll(sql.text(), parameters, inDatabase).stream()
         .map(TestDatabase::joined)
         .toList();
+  }
+
+  /** A parameter that is already escaped. The client would escape a String again. */
+  private record Escaped(String text) {
+    @Override
+    public String toString() {
+      return text;
+    }
   }
 
   List<GenericRecord> records(String sql) {

@@ -18,7 +18,6 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /**
  * A task's connection to one server at a time, through ClickHouse's client-v2. Each request ends
@@ -146,10 +144,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
    */
   public List<GenericRecord> query(String sql, Map<String, ?> parameters)
       throws QueryFailedException, InterruptedException {
-    Map<String, Object> encoded = new HashMap<>();
-    parameters.forEach((name, value) -> encoded.put(name, encodeParameter(value)));
     try {
-      return await(() -> client().queryAll(sql, encoded));
+      return await(() -> client().queryAll(sql, new HashMap<>(parameters)));
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
       throw new QueryFailedException(classify(e));
     }
@@ -165,16 +161,6 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     }
     return FailureClassifier.classify(
         failure instanceof ExecutionException ? failure.getCause() : failure);
-  }
-
-  /** Encodes a query parameter as a TabSeparated field, which is how the server parses it. */
-  private static String encodeParameter(Object value) {
-    if (value instanceof Collection<?> strings) {
-      return strings.stream()
-          .map(string -> "'" + encodeParameter(string).replace("'", "\\'") + "'")
-          .collect(Collectors.joining(",", "[", "]"));
-    }
-    return value.toString().replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n");
   }
 
   @Override
