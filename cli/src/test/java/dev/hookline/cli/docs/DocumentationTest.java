@@ -30,7 +30,8 @@ class DocumentationTest {
 
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
   private static final Pattern MENTION =
-      Pattern.compile("\\b((?:docs/[\\w-]+|delivery-metrics/docs)/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
+      Pattern.compile(
+          "\\b((?:docs/[\\w-]+|delivery-metrics/docs|sink-clickhouse/docs)/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern TEST_NAME =
