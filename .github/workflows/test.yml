@@ -112,7 +112,7 @@ jobs:
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test
       # As root, because ComposeIT kills the processes of containers.
       - name: Run the checks and the long tier, with the official images
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers -Dhookline.thorough=true
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

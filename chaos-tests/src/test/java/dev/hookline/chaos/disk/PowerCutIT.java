@@ -12,6 +12,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,18 +38,31 @@ class PowerCutIT {
   private final List<ProcessHandle> commands = new ArrayList<>();
 
   @Test
-  void aPowerCutLosesNothingAndAnInterruptedCommandCanRunAgain() throws Exception {
+  void aPowerCutLosesNoAcknowledgedEvent() throws Exception {
     try (StackUnderTraffic opened = new StackUnderTraffic(work)) {
-      stack = opened;
-      stack.start("");
-      Ledger.create(stack.writer());
-      MergeBlocker.apply(stack.writer());
+      start(opened);
+      cutDuringDeliveries();
+    }
+  }
+
+  @Test
+  @Thorough
+  void aCommandThatAPowerCutInterruptsCanRunAgain() throws Exception {
+    try (StackUnderTraffic opened = new StackUnderTraffic(work)) {
+      start(opened);
       cutDuringDeliveries();
       cutDuringRecover();
       cutDuringRebuildAndErase();
     } finally {
       commands.forEach(ProcessHandle::destroyForcibly);
     }
+  }
+
+  private void start(StackUnderTraffic opened) {
+    stack = opened;
+    stack.start("");
+    Ledger.create(stack.writer());
+    MergeBlocker.apply(stack.writer());
   }
 
   private void cutDuringDeliveries() throws Exception {

@@ -18,6 +18,7 @@ import dev.hookline.schema.Schema;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -33,11 +34,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code hookline up} of this build, plus one migration, on the data of a release. */
 class UpgradeIT {
@@ -51,15 +50,20 @@ class UpgradeIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path work;
 
-  /** Each takes minutes. The data of the oldest release passes through every migration. */
-  static List<Path> releases() throws IOException {
-    List<Path> all = Releases.ofCheckout().directories();
-    return Stream.of(all.get(0), all.get(all.size() - 1)).distinct().toList();
+  /** The data of the oldest release passes through every migration. */
+  @Test
+  void everyEventOfTheOldestReleaseCountsOnceAfterAnUpgrade() throws Exception {
+    upgrade(Releases.ofCheckout().directories().get(0));
   }
 
-  @ParameterizedTest
-  @MethodSource("releases")
-  void everyEventOfAReleaseCountsOnceAfterAnUpgrade(Path release) throws Exception {
+  @Test
+  @Thorough
+  void everyEventOfTheNewestReleaseCountsOnceAfterAnUpgrade() throws Exception {
+    List<Path> releases = Releases.ofCheckout().directories();
+    upgrade(releases.get(releases.size() - 1));
+  }
+
+  private void upgrade(Path release) throws Exception {
     execute(work, "tar", "--no-same-owner", "-xzf", release + "/installation.tar.gz");
     List<Delivery> deliveries = Delivery.read(work);
     restoreOutbox();

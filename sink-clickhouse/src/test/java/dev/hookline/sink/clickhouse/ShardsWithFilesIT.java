@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse;
 
+import dev.hookline.testsupport.junit.Thorough;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
@@ -14,11 +15,13 @@ class ShardsWithFilesIT {
   class Tasks extends ExactlyOnceIT {}
 
   @Nested
+  @Thorough
   class Jobs extends ExactlyOnceJobIT {}
 
   @Nested
   class Servers extends ServerFaultsIT {}
 
   @Nested
+  @Thorough
   class Views extends ViewFaultsIT {}
 }
