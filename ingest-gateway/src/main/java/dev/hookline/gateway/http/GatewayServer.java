@@ -11,6 +11,7 @@ import dev.hookline.server.HttpServers;
 import dev.hookline.server.StartException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
+import io.javalin.http.Header;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -18,8 +19,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.ServerConnector;
 
 /** The HTTP server for webhooks. */
@@ -92,6 +95,7 @@ public final class GatewayServer implements AutoCloseable {
 
     javalin.jetty.addConnector(
         (jetty, http) -> {
+          http.addCustomizer((request, responseHeaders) -> withoutMethodOverride(request));
           ServerConnector connector =
               new ConnectionLimiter(http, maxConnections, metrics).connector(jetty);
           connector.setHost(listen.getHostString());
@@ -131,6 +135,24 @@ public final class GatewayServer implements AutoCloseable {
         context ->
             endpoint.handleUnrouted(
                 context, Problem.METHOD_NOT_ALLOWED, "send webhooks with POST"));
+  }
+
+  /**
+   * Hides the header by which Javalin lets a request choose its method. A POST that claims to be a
+   * GET would otherwise get the 200 of a probe without being stored.
+   */
+  private static Request withoutMethodOverride(Request request) {
+    if (!request.getHeaders().contains(Header.X_HTTP_METHOD_OVERRIDE)) {
+      return request;
+    }
+    HttpFields headers =
+        HttpFields.build(request.getHeaders()).remove(Header.X_HTTP_METHOD_OVERRIDE).asImmutable();
+    return new Request.Wrapper(request) {
+      @Override
+      public HttpFields getHeaders() {
+        return headers;
+      }
+    };
   }
 
   /**

@@ -82,6 +82,16 @@ class ValidDeliveryIT extends RunningGateway {
   }
 
   @Test
+  void ignoresAMethodOverride() {
+    for (String method : new String[] {"GET", "HEAD", "PUT"}) {
+      Response response =
+          sender.github("push", BODY).header("X-HTTP-Method-Override", method).send();
+      assertThat(response.status()).as(method).isEqualTo(202);
+      assertThat(topic.records(response.identity())).hasSize(1);
+    }
+  }
+
+  @Test
   void acceptsAPing() {
     assertThat(sender.github("ping", "{\"zen\":\"Keep it logically awesome.\"}").send().status())
         .isEqualTo(202);
