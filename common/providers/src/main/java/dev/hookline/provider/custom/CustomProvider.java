@@ -20,7 +20,6 @@ import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Timestamps;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
@@ -37,9 +36,6 @@ import java.util.stream.Stream;
  * description.
  */
 public class CustomProvider implements Provider {
-
-  /** The maximum clock skew between sender and gateway, in either direction. */
-  private static final Duration TOLERANCE = Duration.ofMinutes(5);
 
   private static final String DEFAULT_TYPE = "event";
 
@@ -140,7 +136,9 @@ public class CustomProvider implements Provider {
             () ->
                 timestamp
                     .filter(Selector::isHeader)
-                    .flatMap(header -> checkAge(header, headers, Fields::new, receivedAt)));
+                    .flatMap(
+                        header ->
+                            TimestampTolerance.check(header, headers, Fields::new, receivedAt)));
   }
 
   @Override
@@ -164,34 +162,11 @@ public class CustomProvider implements Provider {
         .filter(selector -> !selector.isHeader())
         .flatMap(
             field ->
-                checkAge(
+                TimestampTolerance.check(
                     field,
                     delivery.headers(),
                     () -> fields(contentType, delivery.body()),
                     delivery.receivedAt()));
-  }
-
-  private static Optional<SignatureError> checkAge(
-      Selector timestamp, RequestHeaders headers, Supplier<Fields> body, Instant receivedAt) {
-    Optional<String> text = timestamp.read(headers, body);
-    Optional<Instant> signedAt = text.flatMap(Timestamps::parseAny);
-    if (signedAt.isEmpty()) {
-      String problem =
-          text.isEmpty() ? " is missing" : " must be ISO 8601, or the seconds since 1970";
-      return Optional.of(SignatureError.malformed(timestamp + problem));
-    }
-    Duration skew = Duration.between(receivedAt, signedAt.get());
-    if (skew.abs().compareTo(TOLERANCE) <= 0) {
-      return Optional.empty();
-    }
-    String message =
-        "%s is %d s %s the gateway's clock, at most %d s are accepted; check both clocks"
-            .formatted(
-                timestamp,
-                skew.abs().toSeconds(),
-                skew.isNegative() ? "behind" : "ahead of",
-                TOLERANCE.toSeconds());
-    return Optional.of(new SignatureError(message, /* isStale= */ true));
   }
 
   @Override
