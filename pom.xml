@@ -23,6 +23,7 @@
     <module>sink-clickhouse</module>
     <module>sink-clickhouse-sql</module>
     <module>clickhouse-schema</module>
+    <module>user-tables</module>
     <module>chaos-tests</module>
 
     <!-- what else runs -->
@@ -63,7 +64,7 @@
     <!-- The layers. Each lists the modules that its members may use outside their tests. -->
     <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
     <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
-    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
+    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:user-tables,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
     <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
     <layer.dev>dev.hookline</layer.dev>
     <!-- A module outside common/ names its layer here. The enforcer checks it. -->
@@ -141,6 +142,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
@@ -160,6 +162,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
@@ -541,7 +544,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use common/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

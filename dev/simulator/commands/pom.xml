@@ -23,6 +23,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>

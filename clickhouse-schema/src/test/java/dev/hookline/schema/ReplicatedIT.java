@@ -10,7 +10,6 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.clients.clickhouse.WatchedMutation;
 import dev.hookline.schema.internal.ClusterCheck;
-import dev.hookline.schema.internal.ClusterDdl;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.SqlTemplate;
-import dev.hookline.schema.internal.ClusterDdl;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.tables.DerivedTableService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

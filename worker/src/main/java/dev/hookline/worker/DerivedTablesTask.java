@@ -1,7 +1,7 @@
 package dev.hookline.worker;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.DerivedTableService;
+import dev.hookline.tables.DerivedTableService;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.typed.Shop;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.typed.Shop;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.io.IOException;

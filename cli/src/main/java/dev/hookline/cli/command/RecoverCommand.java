@@ -21,7 +21,7 @@ import dev.hookline.maintenance.recovery.MissingSpan;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
-import dev.hookline.schema.DerivedTableService;
+import dev.hookline.tables.DerivedTableService;
 import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;

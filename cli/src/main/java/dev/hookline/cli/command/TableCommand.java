@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.custom.CustomSources;
-import dev.hookline.schema.typed.TypedTableDraft;
+import dev.hookline.tables.typed.TypedTableDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.recovery.RecoveryResult;
-import dev.hookline.schema.DerivedTableService;
+import dev.hookline.tables.DerivedTableService;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 

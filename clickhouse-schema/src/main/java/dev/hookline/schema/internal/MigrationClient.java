@@ -3,6 +3,7 @@ package dev.hookline.schema.internal;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.ClusterDdl;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
 import java.util.List;

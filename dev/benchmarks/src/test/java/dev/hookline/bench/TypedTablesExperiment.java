@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.DerivedTableService;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.typed.EventPosition;
-import dev.hookline.schema.typed.TypedTableFiller;
-import dev.hookline.schema.typed.TypedTables;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.typed.EventPosition;
+import dev.hookline.tables.typed.TypedTableFiller;
+import dev.hookline.tables.typed.TypedTables;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

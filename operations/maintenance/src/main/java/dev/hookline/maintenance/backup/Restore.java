@@ -11,7 +11,7 @@ import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.Schema;
-import dev.hookline.schema.typed.TypedTables;
+import dev.hookline.tables.typed.TypedTables;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

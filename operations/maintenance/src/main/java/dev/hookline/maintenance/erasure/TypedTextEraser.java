@@ -5,9 +5,9 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Placeholders;
-import dev.hookline.schema.typed.TypedColumn;
-import dev.hookline.schema.typed.TypedTable;
-import dev.hookline.schema.typed.TypedTables;
+import dev.hookline.tables.typed.TypedColumn;
+import dev.hookline.tables.typed.TypedTable;
+import dev.hookline.tables.typed.TypedTables;
 import java.util.List;
 import java.util.stream.Collectors;
 

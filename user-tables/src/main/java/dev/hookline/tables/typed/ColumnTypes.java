@@ -1,0 +1,143 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.config.SettingException;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The types of columns, and the SQL that converts a text to each. What does not fit becomes NULL.
+ * ClickHouse's own functions would wrap an integer around, or move February 30 into March.
+ */
+final class ColumnTypes {
+  private static final Pattern PLAIN =
+      Pattern.compile("String|Bool|U?Int(8|16|32|64)|Float64|Date|DateTime|DateTime64\\([0-6]\\)");
+  private static final Pattern DECIMAL = Pattern.compile("Decimal\\(([1-9]\\d?),(\\d\\d?)\\)");
+  private static final int MAX_PRECISION = 38;
+
+  private static final String IS_NUMBER =
+      "match(${text}, '^[-+]?[0-9]*[.]?[0-9]+([eE][-+]?[0-9]{1,3})?$')";
+
+  /**
+   * Plain digits skip the decimal, whose 256-bit arithmetic is slow. ClickHouse cuts a number off
+   * at the scale, which would make a tiny fraction look whole.
+   */
+  private static final String INTEGER =
+      """
+      if(match(ifNull(${text}, '0'), '^-?[0-9]{1,18}$'), accurateCastOrNull(toInt64OrNull(${text}), '%s'),
+          accurateCastOrNull(toInt256(if(${number} = trunc(${number})
+          AND NOT match(${text}, '[.][0-9]{38}0*[1-9]|[1-9].*[eE]-'), ${number}, NULL)), '%1$s'))""";
+
+  /** A cast checks only the range of the underlying integer, and not the precision. */
+  private static final String ROUNDED_DECIMAL =
+      """
+      CAST(toString(if(abs(round(${number}, %1$d)) < toDecimal256('1e%2$d', 0), round(${number}, %1$d), NULL)),
+          'Nullable(%3$s)')""";
+
+  /** ClickHouse makes too large a number infinite, and too small a number 0. */
+  private static final String FLOAT =
+      """
+      ifNotFinite(toFloat64OrNull(if(${is_number}
+          AND NOT (toFloat64OrNull(${text}) = 0 AND match(${text}, '^[^eE]*[1-9]')), ${text}, NULL)), NULL)""";
+
+  private static final String BOOL =
+      "multiIf(lower(${text}) IN ('true', '1'), true, lower(${text}) IN ('false', '0'), false, NULL)";
+
+  /**
+   * An epoch time's size gives its unit: each range is from 1973 to 2286. A text is ISO 8601 or RFC
+   * 2822.
+   */
+  private static final String TIME =
+      """
+      multiIf(
+          ${is_number}, fromUnixTimestamp64Micro(toInt64(multiIf(
+              ${epoch} BETWEEN 1e8 AND 1e10, ${epoch} * 1000000, ${epoch} BETWEEN 1e11 AND 1e13, ${epoch} * 1000,
+              ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), ${zone}),
+          match(${text}, ${out_of_range}), NULL,
+          (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5][0-9])')
+              AND toString(toDate32OrNull(left(${text}, 10))) = left(${text}, 10))
+              OR match(${text}, '^([A-Za-z]{3}, )?[0-9]{1,2} [A-Za-z]{3} (19|2[0-2])[0-9]{2} '),
+          parseDateTime64BestEffortOrNull(${text}, 6, ${zone}),
+          NULL)""";
+
+  /** An hour, minute, second, offset or day that ClickHouse would carry over into the next unit. */
+  private static final String OUT_OF_RANGE =
+      "' (2[4-9]|[3-9].):|:[6-9][0-9]|:.*[-+](2[4-9]|[3-9][0-9]|[0-9]{2}[6-9])|(^| )0?0 '";
+
+  private ColumnTypes() {}
+
+  /** Returns a type of the file without spaces and with its default precision, or fails. */
+  static String normalize(String written) {
+    String type =
+        written
+            .replace(" ", "")
+            .replace(",'UTC')", ")")
+            .replaceFirst("^DateTime64$", "DateTime64(3)");
+    if (!PLAIN.matcher(type).matches() && !isValidDecimal(type)) {
+      throw new SettingException(
+          "type",
+          "must be String, Bool, Int8 to Int64, UInt8 to UInt64, Float64, Date, DateTime, DateTime64(3), or \"Decimal(18, 2)\" with at most %d digits; got %s"
+              .formatted(MAX_PRECISION, written));
+    }
+    return type;
+  }
+
+  private static boolean isValidDecimal(String type) {
+    Matcher decimal = DECIMAL.matcher(type);
+    return decimal.matches()
+        && Integer.parseInt(decimal.group(1)) <= MAX_PRECISION
+        && Integer.parseInt(decimal.group(2)) <= Integer.parseInt(decimal.group(1));
+  }
+
+  /**
+   * Returns the type in ClickHouse. Dates and times get the types that hold the years 1900 to 2299.
+   */
+  static String storedType(String type) {
+    String stored =
+        switch (type) {
+          case "Date" -> "Date32";
+          case "DateTime" -> "DateTime64(0, 'UTC')";
+          default -> type.replaceFirst("(DateTime64\\(\\d)", "$1, 'UTC'");
+        };
+    return "Nullable(" + stored + ")";
+  }
+
+  /**
+   * Returns SQL that converts {@code text}, the name of a Nullable(String), to a type.
+   *
+   * @param timeZone of a time without an offset, and of the day that a Date takes from a time
+   */
+  static String convert(String text, String type, String timeZone) {
+    String conversion =
+        switch (type.replaceFirst("[\\d(].*", "")) {
+          case "String" -> text;
+          case "Bool" -> BOOL;
+          case "Float" -> FLOAT;
+          case "Int", "UInt" -> INTEGER.formatted(type).replace("${number}", number(MAX_PRECISION));
+          case "Decimal" -> roundedDecimal(type);
+          default -> TIME;
+        };
+    return Sql.of(conversion)
+        .with("out_of_range", OUT_OF_RANGE)
+        .with("epoch", "toDecimal256OrNull(${text}, 6)")
+        .with("is_number", IS_NUMBER)
+        .with("text", text)
+        .with("zone", Literals.of(timeZone))
+        .text();
+  }
+
+  private static String roundedDecimal(String type) {
+    MatchResult digits = DECIMAL.matcher(type).results().findFirst().orElseThrow();
+    int scale = Integer.parseInt(digits.group(2));
+    return ROUNDED_DECIMAL
+        .formatted(scale, Integer.parseInt(digits.group(1)) - scale, type)
+        .replace("${number}", number(scale + 1));
+  }
+
+  /** Returns SQL for the text as a decimal that is cut off at a scale, or NULL. */
+  private static String number(int scale) {
+    return "toDecimal256OrNull(if(${is_number}, ${text}, NULL), " + scale + ")";
+  }
+}

@@ -1,0 +1,183 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.config.SettingException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The SQL that reads a typed column's value from the {@code payload} column. */
+final class PayloadSql {
+  static final int MAX_PATH_LENGTH = 500;
+
+  /**
+   * Each column converts each element, so one longer array could hold up its table for a minute.
+   */
+  private static final int MAX_ELEMENTS = 10_000;
+
+  /** An index or * in brackets, a quoted key in brackets, or a plain key. */
+  private static final Pattern STEP =
+      Pattern.compile("\\[(\\d+|\\*)]|\\[\"[^\"]+\"]|(^|(?<!^)\\.)[^.\\[\\]]+");
+
+  /** Group 1 is an escape to keep. Without it, the match is half a surrogate pair. */
+  private static final String LONE_SURROGATE =
+      "(?i)(\\\\ud[89ab]..\\\\ud[c-f]..|\\\\\\\\)|\\\\ud[89a-f]..";
+
+  /** Finds each fraction or exponent that a double may change, and some that it does not. */
+  private static final String MAY_BE_ROUNDED =
+      "[:,\\[]\\s*-?([0-9]{8,}[.eE]|[0-9]+[.][0-9]{8}|[0-9.]+[eE][-+]?[0-9]{3})";
+
+  /** A number that ClickHouse reads exactly, and the character after it. */
+  private static final String SHORT_NUMBER =
+      "-?(?:[0-9.]{1,16}|[0-9.]{1,15}[eE][-+]?[0-9]{1,2})[^-+.0-9eE]";
+
+  /** Splits JSON into the long numbers and the text between them. */
+  private static final String TOKEN =
+      "(?:\"(?:[^\"\\\\]|\\\\.)*\"|" + SHORT_NUMBER + "|[^-\"0-9])+|[-0-9][-+.0-9eE]*";
+
+  /**
+   * The entries of a WITH clause that define {@code json}, the readable payload. ClickHouse reads
+   * no field of a document that has half a surrogate pair or a number beyond 64 bits, and it rounds
+   * fractions to a double. So the halves are removed, and long numbers are quoted.
+   */
+  static final String DEFINE_JSON =
+      """
+      ifNull(payload, '') AS original,
+      NOT isValidJSON(original) OR match(original, %s) AS needs_repair,
+      extractAll(replaceRegexpAll(toValidUTF8(if(needs_repair, original, '')), %s, '\\\\1'), %s) AS tokens,
+      if(needs_repair, arrayStringConcat(arrayMap(t -> if(match(t, '^[-0-9]'), '"' || t || '"', t), tokens)), original) AS json"""
+          .formatted(Literals.of(MAY_BE_ROUNDED), Literals.of(LONE_SURROGATE), Literals.of(TOKEN));
+
+  /** ClickHouse counts from 1, and would take a number as the position of an object's member. */
+  private static final String ELEMENT_OR_MEMBER =
+      "arrayMap(j -> if(startsWith(j, '['), JSONExtractRaw(j, %s), JSONExtractRaw(j, '%s')), [JSONExtractRaw(%s)])[1]";
+
+  private static final Pattern WILDCARD = Pattern.compile("\\.?\\*|\\[\\*]");
+
+  private PayloadSql() {}
+
+  /**
+   * Returns SQL for a column's value, which needs {@link #DEFINE_JSON}.
+   *
+   * @param alias a name that the statement does not use yet
+   * @param with gets the entries that the value needs in the WITH clause
+   */
+  static String valueOf(TypedColumn column, String alias, StringJoiner with) {
+    if (column.array()) {
+      return arrayOf(column);
+    }
+    List<String> texts = column.paths().stream().map(path -> textAt("json", steps(path))).toList();
+    if (texts.size() > 1) {
+      return firstValue(column, texts);
+    }
+    with.add(texts.get(0) + " AS " + alias);
+    return ColumnTypes.convert(alias, column.type(), column.timeZone());
+  }
+
+  /**
+   * The first array that has elements decides the length, so that columns over the same arrays
+   * always pair up. Each element then gets the first value that the paths find in it.
+   */
+  private static String arrayOf(TypedColumn column) {
+    Map<String, List<String>> textsByArray = new LinkedHashMap<>();
+    for (String path : column.paths()) {
+      List<String> steps = steps(path);
+      int wildcard = steps.indexOf(wildcards(path).get(0));
+      String array =
+          "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
+              .formatted(elementsAt(path), MAX_ELEMENTS);
+      textsByArray
+          .computeIfAbsent(array, any -> new ArrayList<>())
+          .add(textAt("e", steps.subList(wildcard + 1, steps.size())));
+    }
+    List<String> arrays = new ArrayList<>();
+    textsByArray.forEach(
+        (array, texts) ->
+            arrays.add(
+                texts.size() == 1
+                    ? convertAll(column, "arrayMap(e -> %s, %s)".formatted(texts.get(0), array))
+                    : "arrayMap(e -> %s, %s)".formatted(firstValue(column, texts), array)));
+    return arrays.size() == 1
+        ? arrays.get(0)
+        : "arrayFirst(a -> notEmpty(a), %s)".formatted(arrays);
+  }
+
+  private static String elementsAt(String path) {
+    List<String> steps = steps(path);
+    List<String> array = steps.subList(0, steps.indexOf(wildcards(path).get(0)));
+    return "JSONExtractArrayRaw(%s)".formatted(arguments("json", array));
+  }
+
+  /** Returns an SQL condition for a payload that is JSON, and has no array that is too long. */
+  static String isReadable(List<TypedColumn> columns) {
+    return columns.stream()
+        .filter(TypedColumn::array)
+        .flatMap(column -> column.paths().stream())
+        .map(path -> " AND length(%s) <= %d".formatted(elementsAt(path), MAX_ELEMENTS))
+        .distinct()
+        .collect(Collectors.joining("", "isValidJSON(json)", ""));
+  }
+
+  private static String firstValue(TypedColumn column, List<String> texts) {
+    return "arrayFirst(v -> isNotNull(v), %s)".formatted(convertAll(column, texts.toString()));
+  }
+
+  private static String convertAll(TypedColumn column, String texts) {
+    return "arrayMap(t -> %s, %s)"
+        .formatted(ColumnTypes.convert("t", column.type(), column.timeZone()), texts);
+  }
+
+  /** Returns the value at a path as a text, or NULL. An object or array stays JSON. */
+  private static String textAt(String json, List<String> steps) {
+    return "JSONExtract(%s, 'Nullable(String)')".formatted(arguments(json, steps));
+  }
+
+  private static String arguments(String json, List<String> steps) {
+    String arguments = json;
+    for (String step : steps) {
+      String key = step.replaceAll("^\\.|^\\[\"?|\"?]$", "");
+      arguments =
+          key.matches("\\d{1,6}")
+              ? ELEMENT_OR_MEMBER.formatted(Integer.parseInt(key) + 1, key, arguments)
+              : arguments + ", " + Literals.of(key);
+    }
+    return arguments;
+  }
+
+  private static List<String> steps(String path) {
+    return STEP.matcher(path).results().map(MatchResult::group).toList();
+  }
+
+  private static List<String> wildcards(String path) {
+    return steps(path).stream().filter(WILDCARD.asMatchPredicate()).toList();
+  }
+
+  static boolean isArray(String path) {
+    return !wildcards(path).isEmpty();
+  }
+
+  static void requirePath(String path) {
+    if (path.length() > MAX_PATH_LENGTH
+        || path.startsWith("$.")
+        || !STEP.matcher(path).replaceAll("").isEmpty()) {
+      throw new SettingException(
+          "path",
+          "must be keys between dots, in at most %d characters, such as data.id, lines.*.amount or tags[\"a.b\"]"
+              .formatted(MAX_PATH_LENGTH));
+    }
+    if (wildcards(path).size() > 1) {
+      throw new SettingException(
+          "path",
+          "may have only one *; end the path before the second, and read that array as a String");
+    }
+    if (steps(path).stream().anyMatch(step -> !step.startsWith("[") && step.contains("|"))) {
+      throw new SettingException(
+          "path", "has a |; list several paths as [a, b], or write a key with | as [\"a|b\"]");
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package dev.hookline.tables.typed;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * A column of a typed table. See {@link TypedTableFile.Column}. A definition that 0.4.0 stored has
+ * one path, and lacks {@code array}, {@code timeZone} and {@code storedName}.
+ *
+ * @param type of the value, or of each element of an array
+ * @param array whether the paths have a {@code *}
+ * @param keep whether a text stays when an erasure removes its payload
+ * @param removed whether the file no longer has the column. The view hides it, but it is still
+ *     filled, so that it has no gap if the file gets it back
+ * @param storedName the name in the stored table, such as {@code int64_cents}, which a rename does
+ *     not change. A new type is a new stored column, so no stored value is ever converted
+ */
+public record TypedColumn(
+    String name,
+    @JsonAlias("path") List<String> paths,
+    String type,
+    boolean array,
+    String timeZone,
+    boolean keep,
+    boolean removed,
+    String storedName) {
+
+  static final String UTC = "UTC";
+
+  /** Sets the defaults of {@code timeZone} and {@code storedName}. */
+  public TypedColumn {
+    timeZone = Objects.requireNonNullElse(timeZone, UTC);
+    String prefix = ((array ? "array " : "") + type + " ").toLowerCase(Locale.ROOT);
+    storedName = Objects.requireNonNullElse(storedName, prefix.replaceAll("\\W+", "_") + name);
+  }
+
+  /** Returns the type for a person to read, such as {@code Array(Int64)}. */
+  public String displayType() {
+    return array ? "Array(" + type + ")" : type;
+  }
+
+  /** Returns SQL for the number of values in a row of the stored table: 0 or 1 unless an array. */
+  public String valueCount() {
+    return valueCount(storedName);
+  }
+
+  String valueCount(String value) {
+    return (array ? "arrayCount(v -> isNotNull(v), %s)" : "isNotNull(%s)").formatted(value);
+  }
+
+  String storedType() {
+    return (array ? "Array(%s)" : "%s").formatted(ColumnTypes.storedType(type));
+  }
+
+  boolean hasTypeOf(TypedColumn other) {
+    return type.equals(other.type) && array == other.array;
+  }
+
+  /** Returns whether both columns get the same value from every payload. */
+  boolean readsLike(TypedColumn other) {
+    return hasTypeOf(other) && paths.equals(other.paths) && timeZone.equals(other.timeZone);
+  }
+
+  TypedColumn asRemoved() {
+    return new TypedColumn(
+        name, paths, type, array, timeZone, keep, /* removed= */ true, storedName);
+  }
+
+  TypedColumn storedAs(String newName) {
+    return new TypedColumn(name, paths, type, array, timeZone, keep, removed, newName);
+  }
+}

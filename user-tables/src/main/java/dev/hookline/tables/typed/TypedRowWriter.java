@@ -1,0 +1,234 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/**
+ * Finds the events that need a row in one typed table, and inserts these rows in batches of a
+ * bounded size. Any insert can be repeated, because a row has its event's key.
+ *
+ * <p>A row's version has the table's revision in its upper half, and the event's version in its
+ * lower half. A row that is made without a payload has the revision 0. So it never replaces values,
+ * and it is made again if a restore brings the payload back.
+ */
+final class TypedRowWriter {
+  /** Bounds the time of a comparison, and the memory for its ids. */
+  private static final int PAGE_ROWS = 100_000;
+
+  /**
+   * The work for an event, in parsed bytes. ClickHouse parses the payload once for each column, and
+   * a repair of the payload costs as much as 40 columns. A conversion costs as much as 300 bytes.
+   */
+  private static final String COST =
+      "(if(payload.null, 0, payload_size) + 300) * ({column_count:UInt32} + 40)";
+
+  /** A payload may be one long array, whose elements are converted one by one. */
+  private static final int COLUMNS_PER_ARRAY = 30;
+
+  /** A batch takes a few seconds at most, and has at most 13 MB of payloads. */
+  private static final long BATCH_COST = 500_000_000;
+
+  /** Less than the minute for which an erasure waits for running inserts. */
+  private static final Duration INSERT_TIMEOUT = Duration.ofSeconds(50);
+
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "max_threads",
+          "1",
+          "max_block_size",
+          "1024",
+          "async_insert",
+          "0",
+          "insert_deduplicate",
+          "0",
+          "precise_float_parsing",
+          "1",
+          "use_query_condition_cache",
+          "0",
+          "max_query_size",
+          "2000000",
+          "max_ast_elements",
+          "500000");
+
+  private static final String VERSION =
+      "bitShiftLeft(toUInt128(if(payload.null, 0, {revision:UInt64})), 64) + version";
+
+  private static final String INSERT =
+      """
+      INSERT INTO ${table} (${row_key}, event_time, received_at, version, readable, ${columns})
+      WITH ${texts}
+      SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${batch}""";
+
+  private static final String LOST_VALUES =
+      "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
+
+  private static final String BATCH =
+      """
+      ${events} AND org = {org:String} AND _partition_id = {partition:String}
+          AND ${key} BETWEEN {first_key:String} AND {last_key:String} AND ${condition}""";
+
+  /** The rest of the sorting key as one text, so that the payloads of a batch lie together. */
+  private static final String KEY =
+      "hex(concat(event_type, '\\0', toString(payload_time), event_id))";
+
+  private static final String BATCHES =
+      """
+      SELECT org, partition, min(key) AS first_key, max(key) AS last_key FROM (
+          SELECT org, _partition_id AS partition, ${key} AS key,
+              sum(${cost}) OVER (PARTITION BY org, partition ORDER BY key) AS total
+          FROM ${events} AND ${condition})
+      GROUP BY org, partition, intDiv(total - 1, {batch_cost:UInt64}) ORDER BY partition DESC, first_key""";
+
+  /**
+   * An event with a payload needs a row of this revision. For any other event, any revision will
+   * do. The filter is outside of PREWHERE, so it reads only the payloads of these events.
+   */
+  private static final String IS_MISSING =
+      """
+      ${page} AND sipHash128(${event_key}, ${version}) NOT IN (
+          SELECT sipHash128(${row_key}, arrayJoin([version, toUInt128(toUInt64(version))]))
+          FROM ${table} WHERE ${page})
+      WHERE ${filter}""";
+
+  private static final String IN_PAGE =
+      """
+      org = {org:String} AND _partition_id = {partition:String}
+          AND received_at BETWEEN {first:DateTime64(3, 'UTC')} AND {last:DateTime64(3, 'UTC')}""";
+
+  private static final String PAGES =
+      """
+      SELECT org, partition, min(earliest) AS first, max(latest) AS last FROM (
+          SELECT org, _partition_id AS partition, min(received_at) AS earliest, max(received_at) AS latest,
+              sum(count()) OVER (PARTITION BY org, partition ORDER BY earliest) AS total
+          FROM ${events} AND _partition_id IN {partitions:Array(String)}
+          GROUP BY org, partition, toStartOfMinute(received_at))
+      GROUP BY org, partition, intDiv(total - 1, {page_rows:UInt32}) ORDER BY last DESC""";
+
+  /** An organisation's events in a partition that were received between two times, inclusive. */
+  record Page(String org, String partition, Instant first, Instant last) {}
+
+  /** An organisation's events in a partition between two values of {@link #KEY}, inclusive. */
+  record KeyRange(String org, String partition, String firstKey, String lastKey) {}
+
+  /** The events of one insert: those of the range that meet the SQL condition. */
+  record Batch(KeyRange range, Sql condition) {}
+
+  private final ClickHouseClient writer;
+  private final TypedTable table;
+  private final List<TypedColumn> columns;
+
+  TypedRowWriter(ClickHouseClient writer, TypedTable table) {
+    this.writer = writer.withSettings(SETTINGS).withServerTimeout();
+    this.table = table;
+    // The user may drop a column that the file no longer has.
+    List<String> stored = TypedTables.storedColumns(writer, table);
+    this.columns =
+        table.columns().stream()
+            .filter(column -> !column.removed() || stored.contains(column.storedName()))
+            .toList();
+  }
+
+  /** Returns the pages of the events that exist now, the newest first. */
+  List<Page> pages(Collection<String> partitions) {
+    return writer.list(
+        complete(Sql.of(PAGES))
+            .bind("partitions", List.copyOf(partitions))
+            .bind("page_rows", PAGE_ROWS),
+        Page.class);
+  }
+
+  /**
+   * Compares the ids of a page, and returns the batches of the events that lack their row.
+   *
+   * @param filter SQL that selects among these events; it may read their payloads
+   */
+  List<Batch> missingBatches(Page page, Sql filter) {
+    return batches(Sql.of(IS_MISSING).with("page", inPage(page)).with("filter", filter));
+  }
+
+  private static Sql inPage(Page page) {
+    return Sql.of(IN_PAGE)
+        .bind("org", page.org())
+        .bind("partition", page.partition())
+        .bind("first", page.first())
+        .bind("last", page.last());
+  }
+
+  /** Splits the events that meet an SQL condition into batches. */
+  List<Batch> batches(Sql condition) {
+    Sql ranges =
+        complete(Sql.of(BATCHES).with("condition", condition))
+            .with("cost", COST)
+            .bind(
+                "column_count",
+                columns.stream().mapToInt(column -> column.array() ? COLUMNS_PER_ARRAY : 1).sum())
+            .bind("batch_cost", BATCH_COST);
+    return writer.list(ranges, KeyRange.class).stream()
+        .map(range -> new Batch(range, condition))
+        .toList();
+  }
+
+  void insert(Batch batch) {
+    StringJoiner names = new StringJoiner(", ");
+    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner values = new StringJoiner(", ");
+    for (int i = 0; i < columns.size(); i++) {
+      names.add(columns.get(i).storedName());
+      values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts));
+    }
+    Sql insert =
+        forBatch(INSERT, batch)
+            .with("columns", names.toString())
+            .with("readable", PayloadSql.isReadable(columns))
+            .with("values", values.toString())
+            .with("texts", texts.toString());
+    writer.withTimeout(INSERT_TIMEOUT).execute(insert);
+  }
+
+  /** Reads all payloads, and counts the values that one column finds and its successor does not. */
+  long countLostValues(TypedColumn before, TypedColumn after) {
+    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    String oldCount = before.valueCount(PayloadSql.valueOf(before, "old_text", texts));
+    String newCount = after.valueCount(PayloadSql.valueOf(after, "new_text", texts));
+    long lost = 0;
+    for (Page page : pages(EventPosition.read(writer).lastBlocks().keySet())) {
+      for (Batch batch : batches(inPage(page))) {
+        Sql count =
+            forBatch(LOST_VALUES, batch)
+                .with("before", oldCount)
+                .with("after", newCount)
+                .with("texts", texts.toString());
+        lost += writer.one(count, Long.class);
+      }
+    }
+    return lost;
+  }
+
+  private Sql forBatch(String statement, Batch batch) {
+    return complete(Sql.of(statement).with("batch", BATCH).with("condition", batch.condition()))
+        .bind("org", batch.range().org())
+        .bind("partition", batch.range().partition())
+        .bind("first_key", batch.range().firstKey())
+        .bind("last_key", batch.range().lastKey());
+  }
+
+  private Sql complete(Sql statement) {
+    return statement
+        .with("table", table.storedName())
+        .with("version", VERSION)
+        .with("key", KEY)
+        .with("row_key", table.rowKey())
+        .with("event_key", table.eventKey())
+        .with(
+            "events",
+            "normalized_events PREWHERE %s AND %s"
+                .formatted(table.sourceCondition(), table.typeCondition()))
+        .bind("revision", table.revision());
+  }
+}

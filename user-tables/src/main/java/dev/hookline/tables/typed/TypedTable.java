@@ -1,0 +1,110 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.Literals;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The definition of a typed table. It is stored as the table's comment, so the worker needs no
+ * file, and a backup has it. A definition that 0.4.0 stored lacks {@code sources} and {@code
+ * state}.
+ *
+ * @param source the source whose rows have an empty {@code other_source}. It never changes, because
+ *     that column is in the sorting key, and the rows of 0.4.0 do not name their source
+ * @param sources the sources whose events get a row
+ * @param types the event types that get a row; empty for all
+ * @param revision when the values of the rows last changed, in epoch milliseconds. A row of a later
+ *     revision replaces a row of an earlier revision
+ */
+public record TypedTable(
+    String name,
+    String source,
+    List<String> sources,
+    List<String> types,
+    List<TypedColumn> columns,
+    StateRule state,
+    long revision) {
+
+  /** The end of the name of the view with the current state. */
+  public static final String CURRENT = "_current";
+
+  private static final String KEY = "org, event_type, payload_time, event_id";
+
+  /**
+   * How the rows give the current state of each object. See {@link TypedTableFile}.
+   *
+   * @param key the names of columns; empty if the table has no current state
+   * @param version the name of a column, or an empty string
+   */
+  public record StateRule(List<String> key, List<String> deletedBy, String version) {
+    static final StateRule NONE = new StateRule(List.of(), List.of(), "");
+  }
+
+  /** Sets the defaults of {@code sources} and {@code state}. */
+  public TypedTable {
+    sources = Objects.requireNonNullElse(sources, List.of(source));
+    state = Objects.requireNonNullElse(state, StateRule.NONE);
+  }
+
+  /** Returns the name of the ReplacingMergeTree in Hookline's database. */
+  public String storedName() {
+    return "typed_" + name;
+  }
+
+  /** Returns the columns that the views show. */
+  public List<TypedColumn> shownColumns() {
+    return columns.stream().filter(column -> !column.removed()).toList();
+  }
+
+  /** Returns the SQL condition for the table's event types. */
+  public String typeCondition() {
+    return types.isEmpty() ? "true" : "event_type IN " + Literals.of(types);
+  }
+
+  /** Returns the SQL condition for the table's sources, on {@code normalized_events}. */
+  public String sourceCondition() {
+    return "source IN " + Literals.of(sources);
+  }
+
+  /** Returns the columns of the stored table that identify a row. */
+  public String rowKey() {
+    return hasOtherSources() ? KEY + ", other_source" : KEY;
+  }
+
+  /** Returns the SQL expressions that give the {@link #rowKey} of an event. */
+  public String eventKey() {
+    return hasOtherSources() ? KEY + ", " + otherSource("source") : KEY;
+  }
+
+  /** Without other sources, a table that 0.4.0 created needs no {@code other_source} column. */
+  boolean hasOtherSources() {
+    return !sources.equals(List.of(source));
+  }
+
+  /** Returns SQL for the value of {@code other_source}, given SQL for the name of a source. */
+  String otherSource(String name) {
+    return "if(%s = %s, '', %1$s)".formatted(name, Literals.of(source));
+  }
+
+  /** Returns SQL for the name of a stored row's source. */
+  String rowSource() {
+    return hasOtherSources()
+        ? "if(other_source = '', %s, other_source)".formatted(Literals.of(source))
+        : Literals.of(source);
+  }
+
+  TypedColumn shownColumn(String columnName) {
+    return shownColumns().stream()
+        .filter(column -> column.name().equals(columnName))
+        .findAny()
+        .orElseThrow();
+  }
+
+  TypedTable withRevision(long newRevision) {
+    return new TypedTable(name, source, sources, types, columns, state, newRevision);
+  }
+
+  TypedTable withTypes(List<String> newTypes) {
+    return new TypedTable(name, source, sources, newTypes, columns, state, revision);
+  }
+}

@@ -1,0 +1,170 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Plans how an existing table follows its changed file, and refuses a change that loses values. */
+final class TypedTableChange {
+
+  private static final String VALUES_WITHOUT_PAYLOAD =
+      """
+      SELECT sum(${values}) FROM ${table} FINAL WHERE ${values} > 0 AND ${kept} = 0 AND sipHash64(${row_key}) NOT IN (
+          SELECT sipHash64(${event_key}) FROM normalized_events WHERE ${sources} AND NOT payload.null)""";
+
+  private final ClickHouseClient client;
+  private final TypedTable old;
+  private final TypedTable wanted;
+
+  /** The old columns that the user has not dropped. */
+  private final List<TypedColumn> stored;
+
+  private final Map<TypedColumn, TypedColumn> matches;
+
+  TypedTableChange(ClickHouseClient client, TypedTable old, TypedTable wanted) {
+    this.client = client;
+    this.old = old;
+    this.wanted = wanted;
+    List<String> names = TypedTables.storedColumns(client, old);
+    stored = old.columns().stream().filter(column -> names.contains(column.storedName())).toList();
+    matches = ColumnMatcher.match(stored, wanted.columns());
+  }
+
+  /** Returns the new definition. It has a new revision only if the payloads must be read again. */
+  TypedTable result() {
+    Set<String> names = new HashSet<>(stored.stream().map(TypedColumn::storedName).toList());
+    List<TypedColumn> columns = new ArrayList<>();
+    boolean hasSameRows =
+        old.sources().containsAll(wanted.sources())
+            && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()));
+    for (TypedColumn column : wanted.columns()) {
+      TypedColumn match = matches.get(column);
+      hasSameRows &= match != null && match.readsLike(column);
+      String name = match == null ? column.storedName() : match.storedName();
+      // A renamed column still has the stored name that goes with its first name.
+      while (match == null && !names.add(name)) {
+        name += "_";
+      }
+      columns.add(column.storedAs(name));
+    }
+    removedColumns().forEach(column -> columns.add(column.asRemoved()));
+    return new TypedTable(
+        old.name(),
+        old.source(),
+        wanted.sources(),
+        wanted.types(),
+        columns,
+        wanted.state(),
+        hasSameRows ? old.revision() : Math.max(old.revision() + 1, wanted.revision()));
+  }
+
+  /** Returns the stored columns that no column of the file continues. */
+  List<TypedColumn> removedColumns() {
+    return stored.stream().filter(column -> !matches.containsValue(column)).toList();
+  }
+
+  /**
+   * Checks the change, which reads all payloads if a path or a type has changed.
+   *
+   * @throws HooklineException if the views would lose rows or values
+   */
+  void requireNoLoss() {
+    for (String source : old.sources()) {
+      String rows =
+          "SELECT org FROM %s WHERE %s = %s LIMIT 1"
+              .formatted(old.storedName(), old.rowSource(), Literals.of(source));
+      if (!wanted.sources().contains(source) && !client.strings(Sql.of(rows)).isEmpty()) {
+        throw HooklineException.error(
+            "source: the table has events of %s; keep it in the list, or write another file"
+                .formatted(source));
+      }
+    }
+    for (TypedColumn column : wanted.columns()) {
+      TypedColumn match = matches.get(column);
+      if (match != null && !match.readsLike(column)) {
+        requireSameValues(match, column);
+      }
+      for (TypedColumn hidden : removedColumns()) {
+        if (hidden.name().equals(column.name()) && (!hidden.removed() || match == null)) {
+          requirePayloads(hidden, column, match);
+          requireSameValues(hidden, column);
+        }
+      }
+    }
+  }
+
+  private void requireSameValues(TypedColumn before, TypedColumn after) {
+    long lost =
+        new TypedRowWriter(client, old.withTypes(storedTypes())).countLostValues(before, after);
+    if (lost == 0) {
+      return;
+    }
+    if (!before.hasTypeOf(after)) {
+      throw newTypeLoses(lost, before, "do not fit the new path and type");
+    }
+    List<String> paths =
+        Stream.concat(after.paths().stream(), before.paths().stream()).distinct().toList();
+    String advice =
+        paths.equals(after.paths())
+            ? "list the old paths first, or add a column of another name"
+            : "to keep them, write path: " + paths.stream().map(YamlText::quote).toList();
+    throw HooklineException.error(
+        "columns.%s.path: the change would turn %s into NULL; %s"
+            .formatted(after.name(), values(lost), advice));
+  }
+
+  /** The rows of a type that the file no longer has are hidden, but they can be shown again. */
+  private List<String> storedTypes() {
+    return old.types().isEmpty()
+        ? old.types()
+        : Stream.concat(
+                old.types().stream(),
+                client
+                    .strings(Sql.of("SELECT DISTINCT event_type FROM " + old.storedName()))
+                    .stream())
+            .distinct()
+            .toList();
+  }
+
+  /**
+   * Another stored column takes over the name, and can get its values only from the payloads.
+   *
+   * @param match that stored column; null if it is new
+   */
+  private void requirePayloads(TypedColumn before, TypedColumn after, @Nullable TypedColumn match) {
+    Sql count =
+        Sql.of(VALUES_WITHOUT_PAYLOAD)
+            .with("values", before.valueCount())
+            .with("kept", match == null ? "0" : match.valueCount())
+            .with("table", old.storedName())
+            .with("row_key", old.rowKey())
+            .with("event_key", old.eventKey())
+            .with("sources", old.sourceCondition());
+    long lost = client.one(count, Long.class);
+    if (lost > 0) {
+      throw newTypeLoses(
+          lost,
+          before,
+          "have no payload any more, so they cannot be read as " + after.displayType());
+    }
+  }
+
+  private static HooklineException newTypeLoses(long lost, TypedColumn column, String cause) {
+    return HooklineException.error(
+        "columns.%s.type: the change would turn %s into NULL, which %s; keep %s at %s, and add a column of another name"
+            .formatted(column.name(), values(lost), cause, column.displayType(), column.paths()));
+  }
+
+  private static String values(long count) {
+    return Numbers.count(count, "value");
+  }
+}

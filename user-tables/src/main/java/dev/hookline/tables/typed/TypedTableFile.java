@@ -1,0 +1,136 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The file {@code conf/tables/NAME.yaml}, as docs/read/typed-tables.md describes it.
+ *
+ * @param source as in {@code v_events}, such as {@code custom-stripe}
+ * @param types the event types that get a row, in the order in which they happen; empty for all
+ * @param key the columns that identify an object; empty for a table without a current state
+ * @param deletedBy the event types that delete an object
+ * @param version a column that grows with each change of an object
+ * @param columns by name, in the file's order
+ */
+public record TypedTableFile(
+    @Setting(example = "custom-stripe", bracketsOptional = true, min = "1") List<String> source,
+    @Setting(bracketsOptional = true) List<String> types,
+    @Setting(bracketsOptional = true) List<String> key,
+    @Setting(bracketsOptional = true) List<String> deletedBy,
+    Optional<String> version,
+    @Setting(min = "1", max = "100") Map<String, Column> columns) {
+
+  /** The columns that every typed table has. */
+  public static final List<String> EVENT_COLUMNS =
+      List.of("org", "event_id", "event_type", "event_time");
+
+  private static final String COLUMN_NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
+
+  /**
+   * One column.
+   *
+   * @param path keys, indexes from 0 and at most one {@code *}, between dots. Of several paths, the
+   *     first that has a value counts
+   * @param keep whether a text stays when an erasure removes its payload
+   * @param timeZone of times without an offset; by default UTC
+   */
+  public record Column(
+      @Setting(example = "data.object.amount_paid", bracketsOptional = true, min = "1", max = "10")
+          List<String> path,
+      @Setting(example = "Int64") String type,
+      @Setting("false") boolean keep,
+      Optional<String> timeZone) {
+
+    /** Validates the paths, the type and the time zone. */
+    public Column {
+      path.forEach(PayloadSql::requirePath);
+      require(
+          path.stream().map(PayloadSql::isArray).distinct().count() == 1,
+          "path",
+          "has paths with and without *; give each a *, or make two columns");
+      type = ColumnTypes.normalize(type);
+      require(
+          timeZone.isEmpty() || type.startsWith("Date"),
+          "timeZone",
+          "needs the type Date, DateTime or DateTime64; change the type, or remove this");
+      require(
+          timeZone.map(ZoneId.getAvailableZoneIds()::contains).orElse(true),
+          "timeZone",
+          "must be a name of the tz database, such as UTC or Asia/Tokyo; got "
+              + timeZone.orElse(""));
+    }
+
+    private boolean isArray() {
+      return PayloadSql.isArray(path.get(0));
+    }
+  }
+
+  /** Validates the sources, the names of the columns, and the keys that refer to them. */
+  public TypedTableFile {
+    require(
+        source.stream().allMatch(name -> name.matches("[a-z][a-z0-9-]*")),
+        "source",
+        "must be a source of v_events, such as custom-stripe, or a list of them");
+    for (String name : columns.keySet()) {
+      require(
+          name.matches(COLUMN_NAME) && !EVENT_COLUMNS.contains(name),
+          "columns." + name,
+          "the name must match %s, and every table has %s already; choose another name"
+              .formatted(COLUMN_NAME, String.join(", ", EVENT_COLUMNS)));
+    }
+    key.forEach(name -> requireScalar(columns, "key", name));
+    version.ifPresent(name -> requireScalar(columns, "version", name));
+    String needsKey = "needs 'key', the columns that identify an object; set that, or remove this";
+    require(!key.isEmpty() || deletedBy.isEmpty(), "deletedBy", needsKey);
+    require(!key.isEmpty() || version.isEmpty(), "version", needsKey);
+  }
+
+  /** Returns the definition of a table that does not exist yet. */
+  TypedTable toTable(String name, long revision) {
+    List<String> allTypes =
+        types.isEmpty()
+            ? types
+            : Stream.concat(types.stream(), deletedBy.stream()).distinct().toList();
+    return new TypedTable(
+        name,
+        source.get(0),
+        source.stream().distinct().toList(),
+        allTypes,
+        columns.keySet().stream().map(this::toColumn).toList(),
+        new TypedTable.StateRule(key.stream().distinct().toList(), deletedBy, version.orElse("")),
+        revision);
+  }
+
+  /** An erasure must not change the current state, so it keeps the key and the version. */
+  private TypedColumn toColumn(String name) {
+    Column column = columns.get(name);
+    return new TypedColumn(
+        name,
+        column.path(),
+        column.type(),
+        column.isArray(),
+        column.timeZone().orElse(TypedColumn.UTC),
+        column.keep() || key.contains(name) || version.equals(Optional.of(name)),
+        /* removed= */ false,
+        /* storedName= */ null);
+  }
+
+  private static void requireScalar(Map<String, Column> columns, String setting, String name) {
+    require(
+        columns.containsKey(name) && !columns.get(name).isArray(),
+        setting,
+        "must name a column of this file whose path has no *; got " + name);
+  }
+
+  private static void require(boolean condition, String setting, String error) {
+    if (!condition) {
+      throw new SettingException(setting, error);
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+
+/** Finds what a filled table lacks, which usually means that its file has a mistake. */
+final class TypedTableGaps {
+
+  private static final String COUNTS =
+      """
+      SELECT count() AS rows, groupUniqArray(${source}) AS sources, countIf(${has_key}) AS rows_with_key, [${values}] AS value_counts
+      FROM ${table} FINAL WHERE ${types} SETTINGS do_not_merge_across_partitions_select_final = 1""";
+
+  private record Counts(
+      long rows, List<String> sources, long rowsWithKey, List<Long> valueCounts) {}
+
+  private TypedTableGaps() {}
+
+  /** Returns a sentence for each gap. */
+  static List<String> describe(ClickHouseClient client, TypedTable table) {
+    List<TypedColumn> columns = table.shownColumns();
+    Counts counts = client.one(counts(table), Counts.class);
+    List<String> gaps = new ArrayList<>();
+    for (String source : table.sources()) {
+      if (!counts.sources().contains(source)) {
+        gaps.add(
+            "it has no row of %s yet, because v_events has no such event%s"
+                .formatted(source, table.types().isEmpty() ? "" : " with a type in 'types'"));
+      }
+    }
+    List<String> empty =
+        IntStream.range(0, columns.size())
+            .filter(i -> counts.rows() > 0 && counts.valueCounts().get(i) == 0)
+            .mapToObj(i -> columns.get(i).name())
+            .toList();
+    if (!empty.isEmpty()) {
+      gaps.add("NULL in all rows, so check the path and the type: " + String.join(", ", empty));
+    }
+    if (counts.rowsWithKey() < counts.rows()) {
+      gaps.add(
+          "%s%s leaves out %s without a key"
+              .formatted(
+                  table.name(),
+                  TypedTable.CURRENT,
+                  Numbers.count(counts.rows() - counts.rowsWithKey(), "row")));
+    }
+    return gaps;
+  }
+
+  private static Sql counts(TypedTable table) {
+    StringJoiner hasKey = new StringJoiner(" AND ").add("true");
+    table.state().key().forEach(name -> hasKey.add(table.shownColumn(name).valueCount()));
+    StringJoiner values = new StringJoiner(", ");
+    table.shownColumns().forEach(column -> values.add("sum(" + column.valueCount() + ")"));
+    return Sql.of(COUNTS)
+        .with("source", table.rowSource())
+        .with("has_key", hasKey.toString())
+        .with("values", values.toString())
+        .with("table", table.storedName())
+        .with("types", table.typeCondition());
+  }
+}

@@ -1,0 +1,150 @@
+package dev.hookline.tables.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TypedTableDraftIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private Shop shop;
+
+  @BeforeEach
+  void create(@TempDir Path folder) {
+    shop = new Shop(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+  }
+
+  @AfterEach
+  void drop() {
+    shop.drop();
+  }
+
+  @Test
+  void aSumHasEveryValueAlsoALaterFraction() throws IOException {
+    shop.store(
+        "a",
+        """
+        {"whole": 1, "mixed": "2", "price": "0.10", "tiny": 1e-12, "odd": 1, "zip": "01", "none": null,
+         "user_id": 5, "lines": [1], "huge": 1e999, "name": "secret \\ud83d", "nested": null}""");
+    shop.store(
+        "b",
+        """
+        {"whole": null, "mixed": 0.5, "price": "0.20", "odd": "n/a", "nested": {"at": "2026-03-02T10:00:00+01:00", "ok": true}}""");
+    shop.store("c", "{\"broken");
+    shop.store("d", "");
+
+    String draft = applyDraft();
+    shop.store("e", "{\"whole\": 0.25}");
+    shop.fill();
+
+    assertThat(draft).contains("left out").doesNotContain("secret", "nested:");
+    for (String text : List.of("odd", "zip", "none", "user_id", "huge")) {
+      assertThat(draft).contains(text + ", type: String");
+    }
+    assertThat(
+            shop.run(
+                "SELECT sum(whole), sum(mixed), sum(price), sum(tiny), max(nested_at), sum(nested_ok) FROM migrated_own.orders"))
+        .containsExactly("1.25 2.5 0.3 1e-12 2026-03-02 09:00:00.000 1");
+  }
+
+  @Test
+  void anInvoiceGetsItsKeyItsLinesAndItsTimesButNoPersonalData() throws IOException {
+    String invoice =
+        """
+        {"id": "%s", "request": {"id": "req_1"}, "data": {"object": {"id": "in_1", "status": "open", "currency": "eur",
+          "customer": "cus_A1", "customer_email": "a@example.org", "billing_address": {"state": "CA"}, "contact": "b@example.org",
+          "paid_at": 1772442000, "amount": 1772442000, "tax": null, "total": "12.50",
+          "total_set": {"shop_money": {"amount": "12.50", "currency_code": "eur"}},
+          "lines": {"data": [{"name": "Tea", "sku": "A", "price": "2.50", "taxes": [{"rate": 1}]}]}}}}""";
+    shop.store("custom-shop", "invoice.paid", "e1", 0, 0, invoice.formatted("e1"));
+    shop.store(
+        "custom-shop",
+        "invoice.deleted",
+        "e2",
+        1,
+        1,
+        "{\"id\": \"e2\", \"data\": {\"object\": {\"id\": \"in_2\"}}}");
+
+    String draft = applyDraft();
+
+    assertThat(draft)
+        .contains(
+            "\ndeletedBy: [invoice.deleted]",
+            "  status: {path: data.object.status, type: String, keep: true}",
+            "  customer: {path: data.object.customer, type: String, keep: true}",
+            "# customer_email:",
+            "# billing_address_state:",
+            "# contact:",
+            "# tax:",
+            "# total_set_shop_money_amount:",
+            "# total_set_shop_money_currency_code:",
+            "# data.object.lines.data.*.taxes");
+    assertThat(shop.current("id, paid_at, amount, lines_data_name, lines_data_price"))
+        .containsExactly("in_1 2026-03-02 09:00:00.000 1772442000 ['Tea'] [2.5]");
+  }
+
+  @Test
+  void eachOddKeyGetsAColumnWithItsOwnValue() throws IOException {
+    String keys =
+        "org|org_2|event_time|version|null|select|a.b|a_b|a-b|-|0|$|${HOME}|$${x}|{p:String}|it's|a\\\\|[0]| |# x: y|größe|😀|";
+    StringJoiner payload = new StringJoiner(", ", "{\"\": 0, \"\\\"\": 0, \"\\n\": 0, ", "}");
+    List<String> values = new ArrayList<>();
+    for (String key : (keys + "k".repeat(400)).split("\\|", -1)) {
+      payload.add("\"%s\": \"v%d\"".formatted(key, values.size()));
+      values.add("v" + values.size());
+    }
+    shop.store("a", payload.toString());
+
+    assertThat(applyDraft()).contains("left out");
+
+    assertThat(shop.read("* EXCEPT (org, event_id, event_type, event_time)"))
+        .containsExactly(String.join(" ", values));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.5", "\"2026-03-02T09:00:00Z\""})
+  void theMostFrequentOfManyFieldsAreKept(String value) throws IOException {
+    StringJoiner payload = new StringJoiner(", ", "{", "}");
+    for (int i = 0; i < 150; i++) {
+      payload.add("\"f%d\": %s".formatted(i, value));
+    }
+    shop.store("a", payload.toString());
+    shop.store("b", "{\"f149\": " + value + "}");
+
+    assertThat(applyDraft()).contains("Over the limit", "# f148:");
+    assertThat(shop.read("f149")).hasSize(2).doesNotContain("NULL");
+  }
+
+  @Test
+  void withoutEventsTheErrorNamesTheSourceAndTheType() {
+    shop.store("a", "{\"cents\": 1}");
+
+    assertThatThrownBy(() -> TypedTableDraft.of(shop.writer(), "custom-shop", List.of("payed")))
+        .hasMessageContainingAll("custom-shop", "payed", "v_events");
+  }
+
+  private String applyDraft() throws IOException {
+    String draft = TypedTableDraft.of(shop.writer(), "custom-shop", List.of());
+    assertThat(shop.apply(draft))
+        .as(draft)
+        .startsWith("created migrated_own.orders")
+        .doesNotContain("NULL");
+    return draft;
+  }
+}
