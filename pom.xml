@@ -35,6 +35,7 @@
     <module>standalone/servers</module>
     <module>standalone/supervisor</module>
 
+    <module>operations/status</module>
     <module>operations/audit</module>
     <module>operations/maintenance</module>
     <module>operations/reconciler</module>
@@ -64,7 +65,7 @@
     <!-- The layers. Each lists the modules that its members may use outside their tests. -->
     <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
     <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
-    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:user-tables,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
+    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:user-tables,dev.hookline:status,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
     <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
     <layer.dev>dev.hookline</layer.dev>
     <!-- A module outside common/ names its layer here. The enforcer checks it. -->
@@ -146,6 +147,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
@@ -544,7 +546,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use common/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.status.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

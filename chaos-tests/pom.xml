@@ -32,6 +32,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-runtime</artifactId><classifier>tests</classifier></dependency>

@@ -24,6 +24,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>clients</artifactId>
-  <description>One client each for ClickHouse, Flink, Kafka and the gateway, and the status that they report.</description>
+  <description>One client each for ClickHouse, Flink, Kafka and the gateway.</description>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>

@@ -21,6 +21,7 @@
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
     <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>

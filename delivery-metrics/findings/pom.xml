@@ -13,6 +13,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
   </dependencies>
 
 </project>

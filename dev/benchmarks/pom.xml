@@ -24,6 +24,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId></dependency>

@@ -22,6 +22,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <!-- only for the build order: they fill target/dist -->
     <dependency>
       <groupId>dev.hookline</groupId><artifactId>flink-jars</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

@@ -2,12 +2,12 @@ package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.clients.status.Completeness;
-import dev.hookline.clients.status.Figure;
-import dev.hookline.clients.status.Status;
-import dev.hookline.clients.status.StatusReader;
-import dev.hookline.clients.status.WorkerProbe;
 import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.status.Completeness;
+import dev.hookline.status.Figure;
+import dev.hookline.status.Status;
+import dev.hookline.status.StatusReader;
+import dev.hookline.status.WorkerProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

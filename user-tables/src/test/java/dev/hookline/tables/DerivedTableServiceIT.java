@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.status.StatusReader;
 import dev.hookline.config.Urls;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.status.StatusReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileVisitOption;

@@ -5,7 +5,7 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.EndMarkers;
-import dev.hookline.clients.status.DelayProbe;
+import dev.hookline.status.DelayProbe;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package dev.hookline.worker;
 
 import static dev.hookline.clients.JsonObjects.object;
 
-import dev.hookline.clients.status.Health;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.status.Health;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URI;

@@ -3,9 +3,9 @@ package dev.hookline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditedLog;
-import dev.hookline.clients.status.Completeness;
-import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.maintenance.backup.Backup;
+import dev.hookline.status.Completeness;
+import dev.hookline.status.RecoveryState;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;

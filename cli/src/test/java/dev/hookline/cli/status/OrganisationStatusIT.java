@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.status.Status;
-import dev.hookline.clients.status.StatusReader;
 import dev.hookline.config.Urls;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.github.GitHubCommitParents;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.status.Status;
+import dev.hookline.status.StatusReader;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package dev.hookline.findings;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.factstore.FactProgress;
+import dev.hookline.status.RecoveryState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

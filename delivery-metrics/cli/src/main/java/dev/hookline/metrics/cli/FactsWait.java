@@ -5,9 +5,9 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.status.Health;
 import dev.hookline.factstore.FactProgress;
 import dev.hookline.findings.FindingStore;
+import dev.hookline.status.Health;
 import java.time.Duration;
 import java.time.Instant;
 

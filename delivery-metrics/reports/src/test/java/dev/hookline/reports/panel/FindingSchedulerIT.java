@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.status.RecoveryState;
 import dev.hookline.factstore.FactProgress;
 import dev.hookline.findings.FindingScheduler;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.status.RecoveryState;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Duration;
 import java.time.Instant;

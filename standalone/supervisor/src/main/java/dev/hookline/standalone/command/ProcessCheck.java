@@ -2,12 +2,12 @@ package dev.hookline.standalone.command;
 
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.status.Component;
-import dev.hookline.clients.status.Health;
-import dev.hookline.clients.status.Status;
-import dev.hookline.clients.status.StatusReader;
 import dev.hookline.standalone.supervisor.ProcessRef;
 import dev.hookline.standalone.supervisor.StackState;
+import dev.hookline.status.Component;
+import dev.hookline.status.Health;
+import dev.hookline.status.Status;
+import dev.hookline.status.StatusReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

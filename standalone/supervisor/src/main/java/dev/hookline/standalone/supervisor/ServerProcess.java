@@ -1,10 +1,10 @@
 package dev.hookline.standalone.supervisor;
 
-import dev.hookline.clients.status.Health;
 import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
+import dev.hookline.status.Health;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

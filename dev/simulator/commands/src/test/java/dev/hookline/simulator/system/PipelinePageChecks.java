@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.status.Figure;
 import dev.hookline.standalone.supervisor.StackDirectory;
+import dev.hookline.status.Figure;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.net.URI;

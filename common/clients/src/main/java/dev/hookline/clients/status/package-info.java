@@ -1,5 +1,0 @@
-/** The status of an installation, for the command and the web page. */
-@NullMarked
-package dev.hookline.clients.status;
-
-import org.jspecify.annotations.NullMarked;

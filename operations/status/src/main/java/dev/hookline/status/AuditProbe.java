@@ -1,0 +1,75 @@
+package dev.hookline.status;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Reads the results of the audits. */
+final class AuditProbe {
+
+  /**
+   * Summarizes all audits. An audit that did not converge, or had nothing to compare, is
+   * inconclusive. A failure counts until a passed audit has covered its records. A continuous audit
+   * clears only the failures of earlier continuous audits. A gap counts until a full audit has
+   * passed.
+   *
+   * <p>Only {@code started_at} is certain to grow, also after a clock was wrong. So it orders the
+   * audits, and the times come from the newest audit, not from the one with the highest time.
+   */
+  private static final String AUDITS =
+      """
+      WITH
+          toDateTime64(0, 3, 'UTC') AS never,
+          (SELECT groupArray((greatest(started_at, audited_at), ifNull(since, never))) FROM v_audits WHERE ok AND NOT continuous) AS manual,
+          (SELECT max(started_at) FROM v_audits WHERE complete_until IS NOT NULL) AS continued,
+          greatest(started_at, audited_at) AS ended,
+          NOT ok AND settled AND accepted + rows + invented > 0
+              AND if(continuous, started_at > continued,
+                  NOT arrayExists(later -> later.1 > ended AND later.2 <= ifNull(since, never), manual)) AS failed
+      SELECT now64(3) AS now,
+          countIf(ok OR failed) AS results,
+          countIf(failed) AS failures,
+          maxIf(lost, failed) AS lost_events,
+          argMaxIf(audited_at, (started_at, audited_at), ok OR failed) AS audited,
+          ifNull(argMaxIf(complete_until, (started_at, complete_until), complete_until > never), never) AS complete,
+          maxIf(started_at, ok AND after_gap) > maxIf(ended, ok AND NOT continuous AND since IS NULL) AS gap
+      FROM v_audits
+      """;
+
+  private record Audits(
+      Instant now,
+      long results,
+      long failures,
+      long lostEvents,
+      Instant audited,
+      Instant complete,
+      boolean gap) {}
+
+  private final ClickHouseClient clickHouse;
+
+  AuditProbe(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+  }
+
+  void readInto(Status status) {
+    Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
+    if (audits.results() == 0) {
+      return;
+    }
+    status.set(Figure.AUDIT_OK, audits.failures() == 0);
+    status.set(Figure.AUDIT_LOST, audits.lostEvents());
+    status.set(Figure.AUDIT_GAP, audits.gap());
+    // A time in the future comes from a wrong clock, so the true time is unknown.
+    if (!audits.audited().isAfter(audits.now())) {
+      status.set(Figure.AUDIT_AGE_SECONDS, Duration.between(audits.audited(), audits.now()));
+    }
+    if (audits.complete().isAfter(Instant.EPOCH) && !audits.complete().isAfter(audits.now())) {
+      status.completeUntil = audits.complete();
+      status.set(Figure.COMPLETE_AGE_SECONDS, Duration.between(audits.complete(), audits.now()));
+    }
+    if (audits.lostEvents() > 0) {
+      status.warnings.add(Completeness.lostEvents(status));
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package dev.hookline.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Names each host whose clock differs from the others. Our own clock may be the wrong one, so the
+ * median of all clocks counts as right. Brokers and TaskManagers do not tell their time.
+ */
+final class ClockProbe {
+
+  /** Beyond this, the ages in the status mislead, because they mix the clocks of two hosts. */
+  private static final Duration MAX_DIFFERENCE = Duration.ofSeconds(30);
+
+  /** A gateway accepts signed timestamps within 5 minutes, and a delivery needs part of that. */
+  private static final Duration MAX_GATEWAY_DIFFERENCE = Duration.ofMinutes(4);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Sql NOW = Sql.of("SELECT toUnixTimestamp64Milli(now64(3))");
+  private static final ClockReading OWN =
+      new ClockReading(
+          "the host that reads this status", /* isGateway= */ false, Duration.ZERO, Duration.ZERO);
+
+  private interface TimeRequest {
+    Optional<Instant> send() throws IOException;
+  }
+
+  private ClockProbe() {}
+
+  /** Asks the components that have responded before. */
+  static void check(
+      Status status,
+      List<GatewayReading> gateways,
+      URI flink,
+      ClickHouseClient clickHouse,
+      Optional<URI> worker) {
+    List<ClockReading> clocks = new ArrayList<>();
+    for (GatewayReading gateway : gateways) {
+      if (gateway.ready().responds()) {
+        String host = "the gateway at " + gateway.address();
+        read(host, /* isGateway= */ true, () -> dateHeader(gateway.address()))
+            .ifPresent(clocks::add);
+      }
+    }
+    if (status.isUp(Component.FLINK)) {
+      read("the JobManager", /* isGateway= */ false, () -> flinkTime(flink)).ifPresent(clocks::add);
+    }
+    if (status.isUp(Component.CLICKHOUSE)) {
+      read("ClickHouse", /* isGateway= */ false, () -> clickHouseTime(clickHouse))
+          .ifPresent(clocks::add);
+    }
+    if (worker.isPresent() && status.components().get(Component.WORKER).responds()) {
+      read("the worker", /* isGateway= */ false, () -> dateHeader(worker.get()))
+          .ifPresent(clocks::add);
+    }
+    compare(clocks).forEach(status::addConcern);
+  }
+
+  private static Optional<ClockReading> read(String host, boolean isGateway, TimeRequest request) {
+    Instant sent = Instant.now();
+    try {
+      return request
+          .send()
+          .map(time -> ClockReading.of(host, isGateway, sent, time, Instant.now()));
+    } catch (IOException | ClickHouseException | DateTimeParseException e) {
+      return Optional.empty(); // the other probes report a component that keeps failing
+    }
+  }
+
+  private static Optional<Instant> dateHeader(URI server) throws IOException {
+    return Optional.ofNullable(Health.get(server, "/livez").headers().get("date"))
+        .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
+  }
+
+  /** Flink sends no Date header, but the duration of an unfinished job ends at its present time. */
+  private static Optional<Instant> flinkTime(URI flink) throws IOException {
+    for (JsonNode job : JSON.readTree(Health.get(flink, "/jobs/overview").body()).path("jobs")) {
+      if (job.path("end-time").asLong() < 0 && job.path("state").asText().equals("RUNNING")) {
+        long millis = job.path("start-time").asLong() + job.path("duration").asLong();
+        return Optional.of(Instant.ofEpochMilli(millis));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Instant> clickHouseTime(ClickHouseClient clickHouse) {
+    return Optional.of(Instant.ofEpochMilli(clickHouse.one(NOW, Long.class)));
+  }
+
+  /** Returns one concern for each wrong clock, which may also be our own. */
+  static List<Completeness> compare(List<ClockReading> others) {
+    List<ClockReading> clocks =
+        Stream.concat(Stream.of(OWN), others.stream())
+            .sorted(Comparator.comparing(ClockReading::offset))
+            .toList();
+    ClockReading lower = clocks.get((clocks.size() - 1) / 2);
+    ClockReading upper = clocks.get(clocks.size() / 2);
+    // If half of the clocks disagree with the other half, ours decides.
+    ClockReading median = lower.offset().abs().compareTo(upper.offset().abs()) <= 0 ? lower : upper;
+    return clocks.stream()
+        .filter(clock -> clock.differsFrom(median, MAX_DIFFERENCE))
+        .map(clock -> describe(clock, median))
+        .toList();
+  }
+
+  private static Completeness describe(ClockReading clock, ClockReading median) {
+    Duration difference = clock.offset().minus(median.offset());
+    String title = "A clock is wrong";
+    String reason =
+        "The clock of %s is %s %s the others. Synchronize all hosts with NTP."
+            .formatted(
+                clock.host(),
+                Numbers.duration(difference.abs().toMillis() / 1000.0),
+                difference.isNegative() ? "behind" : "ahead of");
+    return clock.isGateway() && clock.differsFrom(median, MAX_GATEWAY_DIFFERENCE)
+        ? Completeness.bad(
+            title,
+            reason
+                + " Until then, deliveries with a signed timestamp can get 401. From an hour ahead or a day behind, Kafka refuses all its events.")
+        : Completeness.warning(title, reason);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.hookline.status;
+
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Finds the gateways behind the admin URLs, and asks them all. */
+final class GatewayReader {
+
+  private static final int MAX_THREADS = 16;
+
+  private GatewayReader() {}
+
+  /** Asks the gateways in parallel, so that the timeouts of lost hosts do not add up. */
+  static List<GatewayReading> readAll(List<URI> admins) {
+    ExecutorService threads = Executors.newFixedThreadPool(MAX_THREADS);
+    try {
+      List<CompletableFuture<GatewayReading>> readings = new ArrayList<>();
+      for (URI listed : admins) {
+        for (URI address : addresses(listed, resolve(listed))) {
+          readings.add(
+              CompletableFuture.supplyAsync(() -> GatewayReading.read(listed, address), threads));
+        }
+      }
+      return readings.stream().map(CompletableFuture::join).toList();
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private static List<InetAddress> resolve(URI listed) {
+    try {
+      return List.of(InetAddress.getAllByName(listed.getHost()));
+    } catch (UnknownHostException e) {
+      return List.of(); // the request reports it
+    }
+  }
+
+  /**
+   * Returns one URL for each address of the host name. Only the preferred IP version counts,
+   * because a host with both is one gateway. An https URL stays, as its certificate needs the name.
+   */
+  static List<URI> addresses(URI listed, List<InetAddress> resolved) {
+    List<InetAddress> hosts =
+        resolved.stream()
+            .filter(host -> host.getClass().equals(resolved.get(0).getClass()))
+            .distinct()
+            .sorted(Comparator.comparing(InetAddress::getHostAddress))
+            .toList();
+    if (hosts.size() < 2 || !"http".equals(listed.getScheme())) {
+      return List.of(listed);
+    }
+    return hosts.stream().map(host -> withHost(listed, host)).toList();
+  }
+
+  private static URI withHost(URI url, InetAddress host) {
+    try {
+      return new URI("http", null, host.getHostAddress(), url.getPort(), url.getPath(), null, null);
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("cannot put " + host + " into " + url, e);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.hookline.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * What the admin port of one gateway has reported.
+ *
+ * @param listed the URL in the settings, whose host name may stand for several gateways
+ * @param address the URL of this gateway
+ * @param metrics in Prometheus's text format; empty if they are unknown
+ * @param settings the body of {@code /settings}, or a missing node
+ * @param error why the metrics and settings are unknown although {@code /readyz} has responded
+ */
+record GatewayReading(
+    URI listed,
+    URI address,
+    Health ready,
+    String metrics,
+    JsonNode settings,
+    Optional<String> error) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  static GatewayReading read(URI listed, URI address) {
+    Health ready = Health.ofHttp(address, "/readyz");
+    String metrics = "";
+    JsonNode settings = MissingNode.getInstance();
+    Optional<String> error = Optional.empty();
+    if (ready.responds()) {
+      try {
+        metrics = Health.get(address, "/metrics").body();
+        settings = JSON.readTree(Health.get(address, "/settings").body());
+      } catch (IOException e) {
+        error = Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+    return new GatewayReading(listed, address, ready, metrics, settings, error);
+  }
+
+  /** Adds up the series of a metric whose name and labels start with the prefix. */
+  long sum(String prefix) {
+    return metrics
+        .lines()
+        .filter(line -> line.startsWith(prefix))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+
+  /** Converts a gauge to up or unknown: a timeout also gives 0. Returns empty if it is absent. */
+  Optional<Health> gauge(String name, String problem) {
+    if (metrics.contains(name + " 1")) {
+      return Optional.of(Health.UP);
+    }
+    return metrics.contains(name + " 0") ? Optional.of(Health.unknown(problem)) : Optional.empty();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.hookline.status;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.Optional;
+
+/**
+ * Whether the data needs {@code hookline recover}. An audit cannot always tell, because it compares
+ * only the records that Kafka still has. The state is stored in the database that it describes, so
+ * every component reads the same, and it survives a restart.
+ */
+public enum RecoveryState {
+  /** The database was created after the job had run. */
+  DATABASE_LOST,
+  /** A recovery is running, or was interrupted. */
+  UNFINISHED,
+  /** The last recovery has finished, or none was ever needed. */
+  RECOVERED;
+
+  private static final Sql NEWEST =
+      Sql.of("SELECT state FROM recovery_state ORDER BY changed_at DESC LIMIT 1");
+
+  private static final Sql INSERT =
+      Sql.of(
+          """
+          INSERT INTO recovery_state (state, changed_at)
+          SELECT {state:String}, greatest(now64(3), max(changed_at) + toIntervalMillisecond(1))
+          FROM recovery_state SETTINGS async_insert = 0""");
+
+  /** Reads the state. The analyst's client is enough. */
+  public static RecoveryState read(ClickHouseClient clickHouse) {
+    try {
+      return clickHouse.strings(NEWEST).stream()
+          .map(RecoveryState::valueOf)
+          .findAny()
+          .orElse(RECOVERED);
+    } catch (ClickHouseException e) {
+      if (e.code() == ClickHouseException.UNKNOWN_TABLE) {
+        return RECOVERED; // The stack still runs an earlier release.
+      }
+      throw e;
+    }
+  }
+
+  /** Makes this the current state. */
+  public void store(ClickHouseClient writer) {
+    writer.execute(INSERT.bind("state", name()));
+  }
+
+  /** Returns what is wrong and what to do; empty for {@link #RECOVERED}. */
+  public Optional<Completeness> problem() {
+    return switch (this) {
+      case DATABASE_LOST ->
+          Optional.of(
+              Completeness.bad(
+                  "ClickHouse has lost data",
+                  "ClickHouse was empty, but the job has run before, so earlier events are missing. Run"
+                      + " 'hookline recover --backup latest', or without --backup if there is none."));
+      case UNFINISHED ->
+          Optional.of(
+              Completeness.bad(
+                  "Recovery not finished",
+                  "A recovery has not finished, so events may be missing. Unless it is still running,"
+                      + " run 'hookline recover' again with the same options."));
+      case RECOVERED -> Optional.empty();
+    };
+  }
+}

@@ -1,0 +1,92 @@
+package dev.hookline.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.Http;
+import dev.hookline.clients.Numbers;
+import dev.hookline.contract.Topics;
+import java.io.IOException;
+import java.net.URI;
+
+/** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
+public final class WorkerProbe {
+
+  /** The name of the task that fills the typed tables. */
+  public static final String TYPED_TABLES_TASK = "typed-tables";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final URI worker;
+
+  /** Creates a probe of the worker's HTTP port. */
+  public WorkerProbe(URI worker) {
+    this.worker = worker;
+  }
+
+  /** Returns the destinations, rules and latest messages, or an object with a {@code problem}. */
+  public JsonNode alerts() {
+    try {
+      Http.Response response = Health.get(worker, "/alerts");
+      return response.status() == 200 ? JSON.readTree(response.body()) : problem(response.body());
+    } catch (IOException e) {
+      return problem(
+          "The worker at " + worker + " does not respond. Messages wait until it is back.");
+    }
+  }
+
+  private static JsonNode problem(String text) {
+    return JSON.createObjectNode().put("problem", text);
+  }
+
+  void readInto(Status status) {
+    Health health = Health.ofHttp(worker, "/readyz");
+    status.set(Component.WORKER, health);
+    DelayProbe.askWorker(worker, status);
+    if (!health.responds()) {
+      return;
+    }
+    try {
+      status.workerTasks = JSON.readTree(Health.get(worker, "/tasks").body());
+      for (JsonNode task : status.workerTasks) {
+        String name = task.path("name").asText();
+        String detail = task.path("detail").asText();
+        if (task.path("state").asText().equals("running") && !detail.isEmpty()) {
+          status.warnings.add(name + ": " + detail);
+        }
+        status.typedTablesTaskHasProblem |= name.equals(TYPED_TABLES_TASK) && !detail.isEmpty();
+      }
+      // A reader with access to Kafka has a newer value.
+      if (!status.figures().containsKey(Figure.LAG_SECONDS)) {
+        Http.Response expiry = Health.get(worker, "/unread-expiry");
+        if (expiry.body().matches("[0-9]+")) {
+          status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, Long.parseLong(expiry.body()));
+        }
+      }
+    } catch (IOException e) {
+      status.warnings.add("cannot read the worker's tasks: " + e.getMessage());
+    }
+    for (JsonNode backlog : alerts().path("destinations")) {
+      String destination = backlog.path("destination").asText();
+      long pending = backlog.path("pending").asLong();
+      long failed = backlog.path("failed").asLong();
+      if (destination.equals(Topics.WEBHOOK_EVENTS)) {
+        status.set(Figure.OUTBOX_EVENTS, pending + failed);
+        status.components().putIfAbsent(Component.OUTBOX, Health.UP);
+        if (failed > 0) {
+          status.addFault(
+              Completeness.bad(
+                  "Events are stuck in the outbox",
+                  "The outbox keeps "
+                      + Numbers.count(failed, "accepted event")
+                      + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
+                      + " and 'hookline outbox retry --to webhook-events --state failed'."));
+        }
+      }
+      if (pending + failed > 0) {
+        status.warnings.add(
+            "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
+                .formatted(pending, failed, destination));
+      }
+    }
+  }
+}

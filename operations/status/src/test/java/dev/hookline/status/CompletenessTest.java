@@ -1,0 +1,265 @@
+package dev.hookline.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.flink.FlinkClient.Subtask;
+import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.contract.RecordLoss;
+import dev.hookline.testsupport.junit.StubServer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompletenessTest {
+  private static final Instant NOW = Instant.parse("2026-03-02T14:00:21.123Z");
+
+  private final Status status = new Status();
+
+  @BeforeEach
+  void everythingIsUp() {
+    Stream.of(Component.values())
+        .forEach(component -> status.components().put(component, Health.UP));
+    status
+        .figures()
+        .putAll(
+            Map.of(
+                Figure.AUDIT_OK,
+                1.0,
+                Figure.COMPLETE_AGE_SECONDS,
+                100.0,
+                Figure.AUDIT_AGE_SECONDS,
+                90.0,
+                Figure.CHECKPOINT_AGE_SECONDS,
+                1.0,
+                Figure.LAG_RECORDS,
+                0.0,
+                Figure.OUTBOX_EVENTS,
+                0.0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REDIS, All accepted events counted",
+    "WORKER, All accepted events counted",
+    "GATEWAY, Not receiving",
+    "ADMIN, Not receiving",
+    "KAFKA, Data is behind",
+    "JOB, Data is behind",
+    "CLICKHOUSE, ClickHouse is down"
+  })
+  void completeDataNeedsEveryComponentThatAnEventPassesThrough(Component component, String title) {
+    status.components().put(component, Health.down("killed"));
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+    assertThat(status.metrics())
+        .contains("hookline_pipeline_up{component=\"" + component.label() + "\"} 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"GATEWAY, gateway", "ADMIN, gateway", "JOB, JobManager", "CLICKHOUSE, ClickHouse"})
+  void aSlowComponentIsNamedAndNeitherCalledDownNorHealthy(Component component, String name) {
+    status.components().put(component, Health.unknown("timed out"));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Status unknown");
+    assertThat(Completeness.of(status).reason()).contains(name);
+    assertThat(status.isHealthy()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "AUDIT_OK, 0, Audit failed",
+    "JOB_BLOCKED, 1, The job is blocked",
+    "SKIPPED_BLOCKS, 1, Rows are missing",
+    "AUDIT_LOST, 37, Events are missing",
+    "AUDIT_GAP, 1, Some events were never audited",
+    "COMPLETE_AGE_SECONDS, , No recent audit",
+    "COMPLETE_AGE_SECONDS, 1201, No recent audit",
+    "RUNNING_SECONDS, 29, Data is behind",
+    "FUTURE_EVENTS, 2, 'Accepted events counted, 2 dated in the future'",
+    "TOO_LARGE, 2, All accepted events counted",
+    "REJECTED, 3, 'Accepted events counted, 3 rejected'",
+    "CONFLICTS, 1, 'Accepted events counted, 1 conflict'",
+    "OUTBOX_EVENTS, 1, Data is behind",
+    "OUTBOX_EVENTS, , Data is behind",
+    "MISSING, 1, Data is behind",
+    "LAG_RECORDS, 1001, Data is behind",
+    "CHECKPOINT_AGE_SECONDS, 60, Data is behind",
+    "CHECKPOINT_AGE_SECONDS, , Data is behind"
+  })
+  void completeDataNeedsAPassedAuditAndAJobThatKeepsUp(Figure figure, Double value, String title) {
+    status.figures().compute(figure, (name, old) -> value);
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUDIT_LOST, 37, false", "AUDIT_OK, 0, false", "LAG_RECORDS, 1001, true"})
+  void dataThatIsWrongIsUnhealthyThoughEverythingIsUp(
+      Figure figure, double value, boolean healthy) {
+    status.figures().put(figure, value);
+
+    assertThat(status.isHealthy()).isEqualTo(healthy);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"59, 600, true", "60, 5, false", ", 59, true", ", 60, false"})
+  void aRunningJobWithoutCheckpointsIsAProblemThatNamesItsTaskManagers(
+      Double checkpointAge, double uptime, boolean healthy) {
+    status.figures().compute(Figure.CHECKPOINT_AGE_SECONDS, (name, old) -> checkpointAge);
+    status.figures().put(Figure.RUNNING_SECONDS, uptime);
+
+    StallProbe.check(
+        status,
+        () -> List.of(new Subtask(1, "RUNNING", "tm-2"), new Subtask(0, "RUNNING", "tm-1")));
+
+    assertThat(status.isHealthy()).isEqualTo(healthy);
+    assertThat(status.problems())
+        .hasSize(healthy ? 0 : 1)
+        .allMatch(line -> line.contains("no checkpoint") && line.contains("(tm-1, tm-2)"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', All accepted events counted", "Stalled., Data is behind", ", Status unknown"})
+  void completeDataNeedsTheWorkersWordThatNoEventWaits(String delay, String title)
+      throws Exception {
+    try (StubServer worker = new StubServer().stub("/readyz", "ok").stub("/tasks", "[]")) {
+      Optional.ofNullable(delay).ifPresent(text -> worker.stub("/delay", text));
+      new WorkerProbe(worker.base()).readInto(status);
+    }
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"49, All accepted events counted", "50, Data is behind", ", Status unknown"})
+  void withoutAWorkerOneOldRecordIsBehind(Double seconds, String title) {
+    status.set(Figure.LAG_RECORDS, 1);
+    status.figures().compute(Figure.LAG_SECONDS, (name, old) -> seconds);
+
+    DelayProbe.useLag(status);
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @Test
+  void aBlockedJobNamesItsTaskManager() {
+    status.set(Figure.JOB_BLOCKED, true);
+    status.blockedTaskManager = "tm-2";
+
+    assertThat(Completeness.of(status).reason()).contains("from the TaskManager tm-2.");
+  }
+
+  @Test
+  void deletedEventsAreNotJustBehind() {
+    status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Unread events were lost");
+
+    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
+    assertThat(Completeness.of(status).title())
+        .as("while the remaining events are about to expire")
+        .isEqualTo("Unread events were lost");
+    assertThat(Completeness.of(status).reason()).contains("recover", "2026-03-02T14:00:00Z");
+  }
+
+  @Test
+  void aJobThatHasLostItsRecordsDoesNotComeBackByItself() {
+    String cause = RecordLoss.READ_RECORDS_LOST.tag("the topic was recreated");
+    status.set(Component.JOB, Health.notReady("the job is RESTARTING: " + cause));
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Kafka has lost data");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"AUDIT_OK, 0, 'hookline audit'", "AUDIT_LOST, 37, 'hookline recover'"})
+  void wrongDataIsAProblemWithAWayOut(Figure figure, double value, String command) {
+    assertThat(status.problems()).isEmpty();
+
+    status.figures().put(figure, value);
+
+    assertThat(status.problems()).singleElement().asString().contains(command);
+  }
+
+  @Test
+  void saysWhenUnreadEventsExpireAndWhyTheyWait() {
+    status.set(Component.CLICKHOUSE, Health.down("killed"));
+    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
+
+    assertThat(Completeness.of(status).title()).isEqualTo("Unread events will be lost");
+    assertThat(Completeness.of(status).reason()).contains("ClickHouse", "2026-03-02T14:00:00Z");
+    assertThat(status.metrics()).contains("hookline_pipeline_unread_expiry_timestamp_seconds ");
+  }
+
+  @Test
+  void completeDataSaysUntilWhen() {
+    status.completeUntil = Instant.parse("2026-03-02T14:00:00.123Z");
+    assertThat(Completeness.of(status).until()).isEqualTo("2026-03-02T14:00:00Z");
+
+    status.figures().put(Figure.AUDIT_LOST, 37.0);
+    assertThat(Completeness.of(status).until()).isNull();
+    assertThat(Completeness.of(status).reason()).contains("37 events", "'hookline recover'");
+  }
+
+  @Test
+  void withoutAnApplicationOnlyTheAuditsAndTheJobCount() {
+    assertThat(Completeness.of(status).reason()).endsWith("and the job is up to date.");
+  }
+
+  @Test
+  void theLagOfAnApplicationIsAWarningForItsOrganisation() {
+    status.application =
+        new ApplicationProgress.Snapshot() {
+          @Override
+          public Optional<String> lagReason(String org, boolean isWorkerDown) {
+            return Optional.of("Start it.").filter(text -> isWorkerDown && !org.equals("quiet"));
+          }
+        };
+    assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
+
+    status.components().put(Component.WORKER, Health.down("killed"));
+
+    assertThat(Completeness.of(status, "busy"))
+        .isEqualTo(
+            new Completeness(Completeness.Level.WARNING, "Data is behind", "Start it.", null));
+    assertThat(Completeness.of(status).title()).isEqualTo("Data is behind");
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo(Completeness.Level.GOOD);
+  }
+
+  @Test
+  void aFailureOfAnApplicationConcernsOnlyItsOrganisation() {
+    status.application =
+        new ApplicationProgress.Snapshot() {
+          @Override
+          public Optional<String> failureReason(String org) {
+            return Optional.of("A bug.").filter(text -> !org.equals("quiet"));
+          }
+        };
+
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
+    assertThat(Completeness.of(status, "busy").title()).isEqualTo("Some metrics are stale");
+    assertThat(Completeness.of(status, "quiet").level()).isEqualTo(Completeness.Level.GOOD);
+  }
+
+  @Test
+  void withAnOutboxTheGatewayStillReceivesWithoutKafka() {
+    status.components().put(Component.KAFKA, Health.down("killed"));
+    assertThat(Completeness.of(status).reason()).startsWith("Accepted events wait in the outbox");
+  }
+
+  @Test
+  void anEventThatHasFailedInTheOutboxIsNotCounted() throws Exception {
+    String alerts = "{\"destinations\": [{\"destination\": \"webhook-events\", \"failed\": 1}]}";
+    try (StubServer worker = new StubServer().stub("/tasks", "[]").stub("/alerts", alerts)) {
+      new WorkerProbe(worker.base()).readInto(status);
+    }
+    assertThat(Completeness.of(status).title()).isEqualTo("Events are stuck in the outbox");
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(status.warnings).anyMatch(text -> text.contains("1 accepted event too large"));
+  }
+}
