@@ -64,6 +64,9 @@ public final class GatewayMetrics {
     failures = new RecentFailures(nanoTime);
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
+    // These start at 0, because the status takes a missing counter as unknown.
+    registerTimer(new ResponseKind("", 202, WebhookResponse.ACCEPTED));
+    registerTimer(new ResponseKind("", 200, WebhookResponse.DUPLICATE));
   }
 
   /**
@@ -135,17 +138,17 @@ public final class GatewayMetrics {
   }
 
   void recordResponse(String source, WebhookResponse response, Duration latency) {
-    responses
-        .computeIfAbsent(
-            new ResponseKind(source, response.status(), response.label()),
-            kind ->
-                Timer.builder(PREFIX + "responses")
-                    .description("responses to deliveries, with their latency")
-                    .tag("source", source)
-                    .tag("status", Integer.toString(kind.status()))
-                    .tag("outcome", kind.outcome())
-                    .register(registry))
-        .record(latency);
+    ResponseKind kind = new ResponseKind(source, response.status(), response.label());
+    responses.computeIfAbsent(kind, this::registerTimer).record(latency);
+  }
+
+  private Timer registerTimer(ResponseKind kind) {
+    return Timer.builder(PREFIX + "responses")
+        .description("responses to deliveries, with their latency")
+        .tag("source", kind.source())
+        .tag("status", Integer.toString(kind.status()))
+        .tag("outcome", kind.outcome())
+        .register(registry);
   }
 
   /** Records the time of receipt of a stored delivery. The gauge keeps the latest time. */

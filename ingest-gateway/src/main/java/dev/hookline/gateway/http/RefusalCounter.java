@@ -39,6 +39,7 @@ final class RefusalCounter {
 
   RefusalCounter(MeterRegistry registry) {
     this.registry = registry;
+    counter(UNKNOWN_URL); // starts at 0, because the status takes a missing counter as unknown
   }
 
   /** Sets which organisations and sources are configured, and removes the entries of others. */
@@ -76,16 +77,23 @@ final class RefusalCounter {
     consecutive401s.remove(new Source(org, source));
   }
 
+  private static Tags tags(Key key) {
+    return Tags.of(
+        "org", key.source().org(), "source", key.source().name(), "reason", key.reason());
+  }
+
+  private Counter counter(Key key) {
+    return registry.counter("hookline.gateway.refusals", tags(key));
+  }
+
   private Entry register(Key key) {
-    Tags tags =
-        Tags.of("org", key.source().org(), "source", key.source().name(), "reason", key.reason());
     AtomicLong lastMillis = new AtomicLong();
     return new Entry(
-        registry.counter("hookline.gateway.refusals", tags),
+        counter(key),
         lastMillis,
         Gauge.builder(
                 "hookline.gateway.last.refusal.timestamp.seconds", () -> lastMillis.get() / 1e3)
-            .tags(tags)
+            .tags(tags(key))
             .register(registry));
   }
 

@@ -28,6 +28,8 @@ record WebhookResponse(
     boolean keepAlive) {
 
   private static final String HANDSHAKE = "handshake";
+  static final String ACCEPTED = "accepted";
+  static final String DUPLICATE = "duplicate";
 
   private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(5);
 
@@ -36,17 +38,17 @@ record WebhookResponse(
    * because Linear and Paddle require it.
    */
   static WebhookResponse accepted(EventIdentity identity) {
-    return success(CustomSources.isCustom(identity.source()) ? 200 : 202, "accepted", identity);
+    return success(CustomSources.isCustom(identity.source()) ? 200 : 202, ACCEPTED, identity);
   }
 
   /** The same event was stored before. */
   static WebhookResponse duplicate(EventIdentity identity) {
-    return success(200, "duplicate", identity);
+    return success(200, DUPLICATE, identity);
   }
 
   /** Every element of a batch is stored, by this request or an earlier one. */
   static WebhookResponse batch(int accepted, int duplicates) {
-    String outcome = accepted == 0 && duplicates > 0 ? "duplicate" : "accepted";
+    String outcome = accepted == 0 && duplicates > 0 ? DUPLICATE : ACCEPTED;
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     fields.put("outcome", outcome).put("accepted", accepted).put("duplicates", duplicates);
     return new WebhookResponse(200, outcome, "application/json", fields, Optional.empty(), true);
@@ -140,7 +142,7 @@ record WebhookResponse(
   }
 
   boolean isDuplicate() {
-    return label.equals("duplicate");
+    return label.equals(DUPLICATE);
   }
 
   byte[] json() {

@@ -1,0 +1,41 @@
+package dev.hookline.contract;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The gateway's metrics that the status reads. A test of the gateway checks that it has each. */
+public enum GatewaySeries {
+  ACCEPTED("responses_seconds_count", "outcome=\"accepted\""),
+  DUPLICATES("responses_seconds_count", "outcome=\"duplicate\""),
+  REFUSED("refusals_total"),
+  KAFKA_REACHABLE("reachable", "store=\"kafka\""),
+  OUTBOX_REACHABLE("reachable", "store=\"outbox\""),
+  REDIS_REACHABLE("last_claim_succeeded");
+
+  private static final Pattern SAMPLE =
+      Pattern.compile(
+          "^hookline_gateway_(\\w+)(?:\\{(.*)})? (\\d+(?:\\.\\d+)?(?:E\\d+)?)$", Pattern.MULTILINE);
+
+  private final String metric;
+  private final String label;
+
+  GatewaySeries(String metric) {
+    this(metric, "");
+  }
+
+  GatewaySeries(String metric, String label) {
+    this.metric = metric;
+    this.label = label;
+  }
+
+  /** Adds up the samples in Prometheus's text format. Returns empty if none has a number. */
+  public Optional<Double> sumIn(String text) {
+    return SAMPLE
+        .matcher(text)
+        .results()
+        .filter(sample -> sample.group(1).equals(metric))
+        .filter(sample -> label.isEmpty() || ("," + sample.group(2)).contains("," + label))
+        .map(sample -> Double.valueOf(sample.group(3)))
+        .reduce(Double::sum);
+  }
+}
