@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
+import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.status.WorkerProbe;
@@ -48,8 +49,9 @@ final class StatusApi {
       Status status = reader.read();
       long now = System.nanoTime();
       if (lastStatus != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
-        addRate(status, Figure.ACCEPTED, Figure.ACCEPTED_PER_SECOND, (now - lastNanos) / 1e9);
-        addRate(status, Figure.ROWS, Figure.ROWS_PER_SECOND, (now - lastNanos) / 1e9);
+        double seconds = (now - lastNanos) / 1e9;
+        status = withRate(status, Figure.ACCEPTED, Figure.ACCEPTED_PER_SECOND, seconds);
+        status = withRate(status, Figure.ROWS, Figure.ROWS_PER_SECOND, seconds);
       }
       lastStatus = status;
       lastNanos = now;
@@ -57,12 +59,13 @@ final class StatusApi {
     return lastStatus;
   }
 
-  private void addRate(Status status, Figure counter, Figure rate, double seconds) {
+  private Status withRate(Status status, Figure counter, Figure rate, double seconds) {
     Double previous = lastStatus.figures().get(counter);
     Double current = status.figures().get(counter);
     if (previous != null && current != null && current >= previous) {
-      status.figures().put(rate, (current - previous) / seconds);
+      return status.with(List.of(new Measurement(rate, (current - previous) / seconds)));
     }
+    return status;
   }
 
   /**

@@ -14,6 +14,9 @@ import dev.hookline.status.Completeness;
 import dev.hookline.status.Component;
 import dev.hookline.status.Figure;
 import dev.hookline.status.Health;
+import dev.hookline.status.Observation;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.testsupport.junit.StubServer;
@@ -25,7 +28,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -93,33 +95,28 @@ final class StatusTrials {
   }
 
   private Trial runningMeansWriting() {
-    Consumer<Status> ignoreCheckpoints =
-        status -> {
-          status.components().put(Component.JOB, new Health(Health.State.UP, ""));
-          status.figures().put(Figure.CHECKPOINT_AGE_SECONDS, 0.0);
-        };
+    List<Observation> ignoreCheckpoints =
+        List.of(
+            new ComponentHealth(Component.JOB, new Health(Health.State.UP, "")),
+            new Measurement(Figure.CHECKPOINT_AGE_SECONDS, 0.0));
     return new Trial(
         Mutant.RUNNING_MEANS_WRITING,
         check(LONG_STALL, ignoreCheckpoints),
-        check(LONG_STALL, status -> {}));
+        check(LONG_STALL, List.of()));
   }
 
   /** The stall is still too short to be reported, so the status is green. */
   private Trial completeUntilTheAudit() {
-    List<Violation> control = check(SHORT_STALL, status -> {});
+    List<Violation> control = check(SHORT_STALL, List.of());
     database.run(COMPLETE_UNTIL_THE_AUDIT);
-    return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, status -> {}), control);
+    return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, List.of()), control);
   }
 
   /** Samples the status as it is when the job has been stalled for a time, and checks it. */
-  private List<Violation> check(Duration stall, Consumer<Status> mutation) {
+  private List<Violation> check(Duration stall, List<Observation> mutation) {
     StatusSampler sampler =
         new StatusSampler(
-            () -> {
-              Status status = readStatus(stall);
-              mutation.accept(status);
-              return Completeness.of(status);
-            },
+            () -> Completeness.of(readStatus(stall).with(mutation)),
             database.client(),
             pings::history);
     List<StatusSample> samples =

@@ -15,7 +15,9 @@ import dev.hookline.panels.SourceSummary;
 import dev.hookline.panels.SourceSummaryReader;
 import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.status.Component;
+import dev.hookline.status.Observation.Warning;
 import dev.hookline.status.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -57,14 +59,17 @@ public final class StatusCommand extends JsonCommand {
     try (Progress progress = terminal.progress("checking")) {
       progress.setStep("all components");
       Status status = installation.status();
-      local.flatMap(LocalInstallation::fullDisk).ifPresent(status::addWarning);
-      localOutages.forEach(status::addWarning);
-      warnOfUnreadableData(status, installation);
+      List<String> warnings = new ArrayList<>();
+      local.flatMap(LocalInstallation::fullDisk).ifPresent(warnings::add);
+      warnings.addAll(localOutages);
+      warnOfUnreadableData(status, installation, warnings);
+      OrganisationStatus organisations =
+          OrganisationStatus.read(status, installation.auditor(), warnings::add);
       report =
           new StatusReport(
               installation,
-              status,
-              OrganisationStatus.read(status, installation.auditor()),
+              status.with(warnings.stream().map(Warning::new).toList()),
+              organisations,
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
     report.lines(all).forEach(terminal::printLine);
@@ -75,20 +80,19 @@ public final class StatusCommand extends JsonCommand {
   }
 
   /** These counts are no part of {@link Status}, which the console reads every second. */
-  private static void warnOfUnreadableData(Status status, Installation installation) {
+  private static void warnOfUnreadableData(
+      Status status, Installation installation, List<String> warnings) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
-        new TableSummaryReader(installation.auditor())
-            .unreadablePayloads()
-            .forEach(status::addWarning);
+        new TableSummaryReader(installation.auditor()).unreadablePayloads().forEach(warnings::add);
         for (SourceSummary source :
             new SourceSummaryReader(installation.auditor()).read("", status.gatewaySettings())) {
           if (!source.timeWarning().isEmpty()) {
-            status.addWarning(source.org() + "/" + source.source() + ": " + source.timeWarning());
+            warnings.add(source.org() + "/" + source.source() + ": " + source.timeWarning());
           }
         }
       } catch (HooklineException e) {
-        status.addWarning("the typed tables or the sources are unknown: " + e.getMessage());
+        warnings.add("the typed tables or the sources are unknown: " + e.getMessage());
       }
     }
   }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * What {@code status} shows for each organisation: its last delivery, its hooks and its secrets.
@@ -34,7 +35,8 @@ public record OrganisationStatus(
       WHERE event_type <> {parents:String} GROUP BY org""";
 
   /** Reads the organisations. If ClickHouse is down or fails, only their secrets are known. */
-  public static OrganisationStatus read(Status status, ClickHouseClient analyst) {
+  public static OrganisationStatus read(
+      Status status, ClickHouseClient analyst, Consumer<String> warnings) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
         return new OrganisationStatus(
@@ -43,7 +45,7 @@ public record OrganisationStatus(
             HookCompleteness.read(analyst),
             status.gatewaySettings());
       } catch (ClickHouseException e) {
-        status.addWarning("the deliveries are unknown: " + e.getMessage());
+        warnings.accept("the deliveries are unknown: " + e.getMessage());
       }
     }
     return new OrganisationStatus(false, Map.of(), List.of(), status.gatewaySettings());

@@ -15,6 +15,8 @@ import dev.hookline.status.StatusReader;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -58,7 +60,8 @@ class OrganisationStatusIT {
             .read();
     ClickHouseClient failing = writer.withSettings(Map.of("max_ast_elements", "1"));
 
-    assertThat(OrganisationStatus.read(status, failing).known()).isFalse();
-    assertThat(status.problems()).anyMatch(line -> line.startsWith("the deliveries are unknown"));
+    List<String> warnings = new ArrayList<>();
+    assertThat(OrganisationStatus.read(status, failing, warnings::add).known()).isFalse();
+    assertThat(warnings).anyMatch(line -> line.startsWith("the deliveries are unknown"));
   }
 }

@@ -2,8 +2,13 @@ package dev.hookline.status;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.status.Observation.CompleteUntil;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Warning;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads the results of the audits. */
 final class AuditProbe {
@@ -46,30 +51,32 @@ final class AuditProbe {
       Instant complete,
       boolean gap) {}
 
-  private final ClickHouseClient clickHouse;
+  private AuditProbe() {}
 
-  AuditProbe(ClickHouseClient clickHouse) {
-    this.clickHouse = clickHouse;
-  }
-
-  void readInto(Status status) {
+  static List<Observation> read(ClickHouseClient clickHouse) {
     Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
     if (audits.results() == 0) {
-      return;
+      return List.of();
     }
-    status.set(Figure.AUDIT_OK, audits.failures() == 0);
-    status.set(Figure.AUDIT_LOST, audits.lostEvents());
-    status.set(Figure.AUDIT_GAP, audits.gap());
+    List<Observation> found = new ArrayList<>();
+    found.add(new Measurement(Figure.AUDIT_OK, audits.failures() == 0));
+    found.add(new Measurement(Figure.AUDIT_LOST, audits.lostEvents()));
+    found.add(new Measurement(Figure.AUDIT_GAP, audits.gap()));
     // A time in the future comes from a wrong clock, so the true time is unknown.
     if (!audits.audited().isAfter(audits.now())) {
-      status.set(Figure.AUDIT_AGE_SECONDS, Duration.between(audits.audited(), audits.now()));
+      found.add(
+          new Measurement(
+              Figure.AUDIT_AGE_SECONDS, Duration.between(audits.audited(), audits.now())));
     }
     if (audits.complete().isAfter(Instant.EPOCH) && !audits.complete().isAfter(audits.now())) {
-      status.completeUntil = audits.complete();
-      status.set(Figure.COMPLETE_AGE_SECONDS, Duration.between(audits.complete(), audits.now()));
+      found.add(new CompleteUntil(audits.complete()));
+      found.add(
+          new Measurement(
+              Figure.COMPLETE_AGE_SECONDS, Duration.between(audits.complete(), audits.now())));
     }
     if (audits.lostEvents() > 0) {
-      status.warnings.add(Completeness.lostEvents(status));
+      found.add(new Warning(Completeness.lostEvents(audits.lostEvents())));
     }
+    return found;
   }
 }

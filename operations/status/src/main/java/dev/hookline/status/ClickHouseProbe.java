@@ -5,10 +5,22 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.status.Observation.Application;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.Concern;
+import dev.hookline.status.Observation.Fault;
+import dev.hookline.status.Observation.LostFiles;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.RefusalWarning;
+import dev.hookline.status.Observation.ViewWarning;
+import dev.hookline.status.Observation.Warning;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads the row counts, the free disk space, the application's progress and the latest audit. */
@@ -63,32 +75,35 @@ final class ClickHouseProbe {
       long diskFree,
       long diskSize) {}
 
-  private final ClickHouseClient clickHouse;
-  private final ApplicationProgress application;
+  private ClickHouseProbe() {}
 
-  ClickHouseProbe(ClickHouseClient clickHouse, ApplicationProgress application) {
-    this.clickHouse = clickHouse;
-    this.application = application;
-  }
-
-  void readInto(Status status) {
-    status.application = application.unavailable();
+  /** If a query fails, returns what was found until then, and ClickHouse is not up. */
+  static List<Observation> read(
+      ClickHouseClient clickHouse, ApplicationProgress application, JsonNode gatewaySettings) {
+    List<Observation> found = new ArrayList<>();
+    found.add(new Application(application.unavailable(), Map.of()));
     try {
-      readFigures(status);
-      warnOfFullDisk(status);
-      RecoveryState.read(clickHouse).problem().ifPresent(status::addFault);
-      new AuditProbe(clickHouse).readInto(status);
-      readApplication(status);
-      warnOfUnauthorizedSources(status);
-      warnOfFailedRefreshes(status);
-      status.set(Component.CLICKHOUSE, Health.UP);
+      found.addAll(figures(clickHouse));
+      RecoveryState.read(clickHouse).problem().map(Fault::new).ifPresent(found::add);
+      found.addAll(AuditProbe.read(clickHouse));
+      ApplicationProgress.Snapshot progress = application.read(clickHouse);
+      found.add(new Application(progress, progress.figures()));
+      progress
+          .warnings(ApplicationProgress.ALL_ORGANISATIONS, /* withErrors= */ true)
+          .forEach(text -> found.add(new Warning(text)));
+      found.addAll(unauthorizedSources(clickHouse, gatewaySettings));
+      found.addAll(failedRefreshes(clickHouse));
+      found.add(new ComponentHealth(Component.CLICKHOUSE, Health.UP));
     } catch (ClickHouseException e) {
+      String problem = e.getMessage();
       // Missing marks have the code of any C++ exception, so only the system's text tells.
-      status.clickHouseLostFiles =
-          e.isRejected() && e.getMessage().contains("No such file or directory");
-      String advice = status.clickHouseLostFiles ? Completeness.LOST_FILES + " " : "";
-      status.set(Component.CLICKHOUSE, healthAfter(e, advice + e.getMessage()));
+      if (e.isRejected() && problem.contains("No such file or directory")) {
+        found.add(new LostFiles());
+        problem = Completeness.LOST_FILES + " " + problem;
+      }
+      found.add(new ComponentHealth(Component.CLICKHOUSE, healthAfter(e, problem)));
     }
+    return found;
   }
 
   private static Health healthAfter(ClickHouseException failure, String problem) {
@@ -100,23 +115,24 @@ final class ClickHouseProbe {
         : Health.notReady(problem);
   }
 
-  static void warnOfFullDisk(Status status) {
-    double free = status.figures().get(Figure.DISK_FREE_BYTES);
-    double size = status.figures().get(Figure.DISK_SIZE_BYTES);
-    if (free < size * MIN_FREE_DISK_SHARE) {
-      status.warnings.add(
-          String.format(
-              Locale.ROOT,
-              "ClickHouse's disk is nearly full, with %.1f of %.1f GB free: see docs/operate/monitoring.md#disk-space",
-              free / 1e9,
-              size / 1e9));
+  static Optional<String> fullDisk(long free, long size) {
+    if (free >= size * MIN_FREE_DISK_SHARE) {
+      return Optional.empty();
     }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "ClickHouse's disk is nearly full, with %.1f of %.1f GB free: see docs/operate/monitoring.md#disk-space",
+            free / 1e9,
+            size / 1e9));
   }
 
   /** Warns of each source that worked and now gets only 401. It needs the gateway's refusals. */
-  private void warnOfUnauthorizedSources(Status status) {
+  private static List<Observation> unauthorizedSources(
+      ClickHouseClient clickHouse, JsonNode gatewaySettings) {
+    List<Observation> found = new ArrayList<>();
     Set<String> refused = new HashSet<>();
-    for (JsonNode entry : status.gatewaySettings.path("refusals")) {
+    for (JsonNode entry : gatewaySettings.path("refusals")) {
       if (entry.path("consecutive_401s").asLong() >= MIN_CONSECUTIVE_401S) {
         refused.add(entry.path("org").asText() + "/" + entry.path("source").asText());
       }
@@ -124,52 +140,51 @@ final class ClickHouseProbe {
     if (!refused.isEmpty()) {
       for (QuietSource quiet : clickHouse.list(Sql.of(QUIET_SOURCES), QuietSource.class)) {
         if (refused.contains(quiet.org() + "/" + quiet.source())) {
-          status.refusalWarnings.add(
-              "%s/%s gets only 401, and its last event is from %s: see docs/operate/troubleshooting.md#refused-deliveries"
-                  .formatted(quiet.org(), quiet.source(), quiet.last()));
+          found.add(
+              new RefusalWarning(
+                  "%s/%s gets only 401, and its last event is from %s: see docs/operate/troubleshooting.md#refused-deliveries"
+                      .formatted(quiet.org(), quiet.source(), quiet.last())));
         }
       }
     }
-    status.set(Figure.UNAUTHORIZED_SOURCES, status.refusalWarnings.size());
-    status.warnings.addAll(status.refusalWarnings);
+    found.add(new Measurement(Figure.UNAUTHORIZED_SOURCES, found.size()));
+    return found;
   }
 
-  private void warnOfFailedRefreshes(Status status) {
+  private static List<ViewWarning> failedRefreshes(ClickHouseClient clickHouse) {
     try {
-      for (String table : clickHouse.strings(Sql.of(FAILED_REFRESHES))) {
-        status.viewWarnings.add("the refresh of " + table + " failed: run 'hookline migrate'");
-      }
+      return clickHouse.strings(Sql.of(FAILED_REFRESHES)).stream()
+          .map(
+              name -> new ViewWarning("the refresh of " + name + " failed: run 'hookline migrate'"))
+          .toList();
     } catch (ClickHouseException e) {
-      // The grant is optional, and without it there are no derived tables.
+      return List.of(); // The grant is optional, and without it there are no derived tables.
     }
   }
 
-  private void readApplication(Status status) {
-    status.application = application.read(clickHouse);
-    status.applicationFigures = status.application.figures();
-    status.warnings.addAll(
-        status.application.warnings(ApplicationProgress.ALL_ORGANISATIONS, /* withErrors= */ true));
-  }
-
-  private void readFigures(Status status) {
+  private static List<Observation> figures(ClickHouseClient clickHouse) {
+    List<Observation> found = new ArrayList<>();
     Stored stored = clickHouse.one(Sql.of(STORED), Stored.class);
-    status.set(Figure.ROWS, stored.rows());
-    status.set(Figure.REJECTED, stored.rejects() - stored.conflicts());
-    status.set(Figure.CONFLICTS, stored.conflicts());
-    status.set(Figure.MISSING, stored.missing());
-    status.set(Figure.TOO_LARGE, stored.tooLarge());
-    status.set(Figure.FUTURE_EVENTS, stored.futureEvents());
-    status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
-    status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());
+    found.add(new Measurement(Figure.ROWS, stored.rows()));
+    found.add(new Measurement(Figure.REJECTED, stored.rejects() - stored.conflicts()));
+    found.add(new Measurement(Figure.CONFLICTS, stored.conflicts()));
+    found.add(new Measurement(Figure.MISSING, stored.missing()));
+    found.add(new Measurement(Figure.TOO_LARGE, stored.tooLarge()));
+    found.add(new Measurement(Figure.FUTURE_EVENTS, stored.futureEvents()));
+    found.add(new Measurement(Figure.DISK_FREE_BYTES, stored.diskFree()));
+    found.add(new Measurement(Figure.DISK_SIZE_BYTES, stored.diskSize()));
     if (!stored.conflictingSources().isEmpty()) {
-      status.addConcern(
-          Completeness.warning(
-              "Events may be missing",
-              "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, run 'hookline connect custom' again, and then 'hookline rejects replay --reason identity_conflict'. If they are only retries, use 'rejects drop' instead."
-                  .formatted(String.join(", ", stored.conflictingSources()))));
+      found.add(
+          new Concern(
+              Completeness.warning(
+                  "Events may be missing",
+                  "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, run 'hookline connect custom' again, and then 'hookline rejects replay --reason identity_conflict'. If they are only retries, use 'rejects drop' instead."
+                      .formatted(String.join(", ", stored.conflictingSources())))));
     }
     if (stored.rows() > 0) {
-      status.set(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age());
+      found.add(new Measurement(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age()));
     }
+    fullDisk(stored.diskFree(), stored.diskSize()).map(Warning::new).ifPresent(found::add);
+    return found;
   }
 }

@@ -6,6 +6,7 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.status.Observation.Concern;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class ClockProbe {
   private ClockProbe() {}
 
   /** Asks the components that have responded before. */
-  static void check(
+  static List<Concern> check(
       Status status,
       List<GatewayReading> gateways,
       URI flink,
@@ -64,11 +65,11 @@ final class ClockProbe {
       read("ClickHouse", /* isGateway= */ false, () -> clickHouseTime(clickHouse))
           .ifPresent(clocks::add);
     }
-    if (worker.isPresent() && status.components().get(Component.WORKER).responds()) {
+    if (worker.isPresent() && status.responds(Component.WORKER)) {
       read("the worker", /* isGateway= */ false, () -> dateHeader(worker.get()))
           .ifPresent(clocks::add);
     }
-    compare(clocks).forEach(status::addConcern);
+    return compare(clocks).stream().map(Concern::new).toList();
   }
 
   private static Optional<ClockReading> read(String host, boolean isGateway, TimeRequest request) {

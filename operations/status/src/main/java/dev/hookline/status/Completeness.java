@@ -12,8 +12,14 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
+import dev.hookline.status.Observation.CompleteUntil;
+import dev.hookline.status.Observation.Concern;
+import dev.hookline.status.Observation.Delay;
+import dev.hookline.status.Observation.Fault;
+import dev.hookline.status.Observation.LostFiles;
+import dev.hookline.status.Observation.UnknownDelay;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -80,8 +86,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   /**
-   * Evaluates a status. The level is good only if an audit has passed, and the pipeline is working
-   * now. The application's progress in other organisations does not count.
+   * Decides the verdict, as a pure function of the status. The level is good only if an audit has
+   * passed, and the pipeline is working now. The application's progress in other organisations does
+   * not count.
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);
@@ -103,7 +110,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   private static Completeness evaluate(Status status, String org) {
-    if (status.clickHouseLostFiles) {
+    if (status.last(LostFiles.class).isPresent()) {
       return bad("ClickHouse has lost data", LOST_FILES);
     }
     if (status.isUnknown(CLICKHOUSE)) {
@@ -114,8 +121,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
-    if (!status.faults.isEmpty()) {
-      return status.faults.get(0);
+    Optional<Fault> fault = status.all(Fault.class).findFirst();
+    if (fault.isPresent()) {
+      return fault.get().verdict();
     }
     Health job = status.components().getOrDefault(JOB, Health.UP);
     Optional<RecordLoss> loss = RecordLoss.findIn(job.problem());
@@ -129,9 +137,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     }
     if (count(status, Figure.JOB_BLOCKED) > 0) {
       String from =
-          status.blockedTaskManager.isEmpty()
+          status.blockedTaskManager().isEmpty()
               ? ""
-              : " from the TaskManager " + status.blockedTaskManager;
+              : " from the TaskManager " + status.blockedTaskManager();
       return bad(
           "The job is blocked",
           "ClickHouse does not accept a block of rows%s. Accepted events wait in Kafka until it does."
@@ -141,24 +149,33 @@ public record Completeness(Level level, String title, String reason, @Nullable S
       return bad("Rows are missing", skippedBlocks((long) count(status, Figure.SKIPPED_BLOCKS)));
     }
     if (count(status, Figure.AUDIT_LOST) > 0) {
-      return bad("Events are missing", lostEvents(status));
+      return bad("Events are missing", lostEvents((long) count(status, Figure.AUDIT_LOST)));
     }
     if (status.figures().getOrDefault(Figure.AUDIT_OK, 1.0) == 0) {
       return bad(
           "Audit failed",
           "The last audit found differences, or did not finish. Run 'hookline audit'.");
     }
+    return byProgress(status, org);
+  }
+
+  /** Evaluates a status in which no stored data is known to be missing or wrong. */
+  private static Completeness byProgress(Status status, String org) {
     if (Stream.of(GATEWAY, ADMIN).anyMatch(port -> !status.isUp(port) && !status.isUnknown(port))) {
       return bad(
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
     Optional<Completeness> concern =
-        status.concerns.stream().max(Comparator.comparing(Completeness::level));
+        status
+            .all(Concern.class)
+            .map(Concern::verdict)
+            .reduce(
+                (earlier, later) -> earlier.level().compareTo(later.level()) > 0 ? earlier : later);
     if (concern.isPresent() && concern.get().level() == Level.BAD) {
       return concern.get();
     }
-    Optional<String> failure = status.application.failureReason(org);
+    Optional<String> failure = status.application().failureReason(org);
     if (failure.isPresent()) {
       return bad("Some metrics are stale", failure.get());
     }
@@ -170,16 +187,16 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     }
     Health worker = status.components().getOrDefault(WORKER, Health.UP);
     return lagReason(status)
-        .or(() -> status.application.lagReason(org, worker.state() == Health.State.DOWN))
+        .or(() -> status.application().lagReason(org, worker.state() == Health.State.DOWN))
         .map(reason -> warning("Data is behind", reason))
         .or(() -> concern)
-        .or(() -> status.unknownDelay.map(reason -> warning(UNKNOWN, reason)))
+        .or(() -> status.last(UnknownDelay.class).map(delay -> warning(UNKNOWN, delay.reason())))
         .orElseGet(() -> byAudit(status, org));
   }
 
-  static String lostEvents(Status status) {
+  static String lostEvents(long count) {
     return "ClickHouse is behind what the job has committed: the audit misses "
-        + Numbers.count((long) count(status, Figure.AUDIT_LOST), "event")
+        + Numbers.count(count, "event")
         + ". Was it restored from an older copy? Run 'hookline recover' while Kafka has them.";
   }
 
@@ -200,12 +217,13 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "The worker does not report the outbox, so accepted events may wait there.");
     }
     if (!status.isUp(JOB)
-        || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= StallProbe.MAX_CHECKPOINT_AGE_SECONDS) {
+        || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= JobProbe.MAX_CHECKPOINT_AGE_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
     }
-    if (status.delay.isPresent()) {
-      return status.delay;
+    Optional<String> delay = status.last(Delay.class).map(Delay::reason);
+    if (delay.isPresent()) {
+      return delay;
     }
     if (count(status, Figure.LAG_RECORDS) > MAX_LAG_RECORDS) {
       return Optional.of(status.text(Figure.LAG_RECORDS) + " accepted events are not counted yet.");
@@ -238,11 +256,12 @@ public record Completeness(Level level, String title, String reason, @Nullable S
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
-    String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
+    Instant time = status.last(CompleteUntil.class).map(CompleteUntil::time).orElse(Instant.EPOCH);
+    String until = time.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date."
             .formatted(until);
-    reason += status.application.summary(org).map(sentence -> " " + sentence).orElse("");
+    reason += status.application().summary(org).map(sentence -> " " + sentence).orElse("");
     String exceptions = "";
     if (count(status, Figure.REJECTED) > 0) {
       exceptions += ", " + status.text(Figure.REJECTED) + " rejected";

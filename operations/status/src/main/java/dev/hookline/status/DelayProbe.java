@@ -1,9 +1,10 @@
 package dev.hookline.status;
 
-import dev.hookline.clients.Http;
-import java.io.IOException;
+import dev.hookline.status.Observation.Delay;
+import dev.hookline.status.Observation.UnknownDelay;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds out whether any accepted event has waited too long for the job. */
@@ -15,33 +16,22 @@ public final class DelayProbe {
   private DelayProbe() {}
 
   /** Asks the worker, which follows the job all the time. */
-  static void askWorker(URI worker, Status status) {
-    Optional<String> report =
-        status.components().get(Component.WORKER).responds() ? report(worker) : Optional.empty();
-    status.delay = report.filter(text -> !text.isEmpty());
+  static List<Observation> askWorker(URI worker, Health health) {
+    Optional<String> report = health.responds() ? Health.body(worker, "/delay") : Optional.empty();
     if (report.isEmpty()) {
-      status.unknownDelay =
-          Optional.of("The worker does not report whether accepted events wait in Kafka.");
+      return List.of(
+          new UnknownDelay("The worker does not report whether accepted events wait in Kafka."));
     }
-  }
-
-  private static Optional<String> report(URI worker) {
-    try {
-      Http.Response response = Health.get(worker, "/delay");
-      return response.status() == 200 ? Optional.of(response.body()) : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return report.get().isEmpty() ? List.of() : List.of(new Delay(report.get()));
   }
 
   /** Without a worker, uses the lag that the reader has measured in Kafka. */
-  static void useLag(Status status) {
+  static List<Observation> useLag(Status status) {
     Double seconds = status.figures().get(Figure.LAG_SECONDS);
     if (seconds == null) {
-      status.unknownDelay = Optional.of("Kafka does not report whether accepted events wait.");
-    } else if (seconds >= MAX_DELAY.toSeconds()) {
-      status.delay =
-          Optional.of("Accepted events have waited for " + status.text(Figure.LAG_SECONDS) + ".");
+      return List.of(new UnknownDelay("Kafka does not report whether accepted events wait."));
     }
+    String reason = "Accepted events have waited for " + status.text(Figure.LAG_SECONDS) + ".";
+    return seconds < MAX_DELAY.toSeconds() ? List.of() : List.of(new Delay(reason));
   }
 }

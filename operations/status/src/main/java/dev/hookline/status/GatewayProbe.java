@@ -2,9 +2,18 @@ package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.contract.GatewaySeries;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.Concern;
+import dev.hookline.status.Observation.Fault;
+import dev.hookline.status.Observation.GatewaySettings;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Warning;
 import java.net.URI;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +25,6 @@ import java.util.Optional;
  * not ready is a concern of its own.
  */
 final class GatewayProbe {
-
-  private static final String RESPONSES = "hookline_gateway_responses_seconds_count{outcome=";
 
   private final Optional<URI> port;
   private final List<GatewayReading> gateways;
@@ -35,27 +42,34 @@ final class GatewayProbe {
     this.expectedTopic = expectedTopic;
   }
 
-  void readInto(Status status) {
+  List<Observation> read() {
+    List<Observation> found = new ArrayList<>();
+    Map<Component, Health> stores = new EnumMap<>(Component.class);
     Health best =
         gateways.stream()
             .map(GatewayReading::ready)
             .min(Comparator.comparing(Health::state))
             .orElseThrow();
-    status.set(Component.ADMIN, best);
+    found.add(new ComponentHealth(Component.ADMIN, best));
     // Any response, such as 404, shows that the port is open.
     Health open = port.map(address -> Health.ofHttp(address, "/")).orElse(best);
-    status.set(Component.GATEWAY, open.responds() ? Health.UP : open);
+    found.add(new ComponentHealth(Component.GATEWAY, open.responds() ? Health.UP : open));
     for (GatewayReading gateway : gateways) {
       if (best.isUp() && !gateway.ready().isUp()) {
-        status.addConcern(notReady(gateway));
+        found.add(new Concern(notReady(gateway)));
       } else if (!gateway.metrics().isEmpty()) {
-        readStores(gateway, status);
+        stores(gateway)
+            .forEach((store, health) -> stores.merge(store, health, GatewayProbe::worse));
       }
-      readCounts(gateway, status);
-      readSettings(gateway, status);
-      readFailures(gateway, status);
+      found.addAll(settingsProblems(gateway));
+      found.addAll(failures(gateway));
     }
-    mergeSettings().ifPresent(settings -> status.gatewaySettings = settings);
+    stores.forEach((store, health) -> found.add(new ComponentHealth(store, health)));
+    total(Figure.ACCEPTED, GatewaySeries.ACCEPTED).ifPresent(found::add);
+    total(Figure.DUPLICATES, GatewaySeries.DUPLICATES).ifPresent(found::add);
+    total(Figure.REFUSED, GatewaySeries.REFUSED).ifPresent(found::add);
+    mergeSettings().map(GatewaySettings::new).ifPresent(found::add);
+    return found;
   }
 
   private String name(GatewayReading gateway) {
@@ -78,102 +92,116 @@ final class GatewayProbe {
     return hasReadyPeer ? Completeness.warning(title, reason) : Completeness.bad(title, reason);
   }
 
-  private static void readCounts(GatewayReading gateway, Status status) {
-    if (!gateway.metrics().isEmpty()) {
-      add(status, Figure.ACCEPTED, gateway.sum(RESPONSES + "\"accepted\""));
-      add(status, Figure.DUPLICATES, gateway.sum(RESPONSES + "\"duplicate\""));
-      add(status, Figure.REFUSED, gateway.sum("hookline_gateway_refusals_total{"));
-    }
-  }
-
-  private static void add(Status status, Figure figure, long count) {
-    status.figures().merge(figure, (double) count, Double::sum);
+  /** Adds up a counter of the gateways that have responded. It is unknown if one lacks it. */
+  private Optional<Measurement> total(Figure figure, GatewaySeries counter) {
+    List<Optional<Double>> counts =
+        gateways.stream()
+            .map(GatewayReading::metrics)
+            .filter(metrics -> !metrics.isEmpty())
+            .map(counter::sumIn)
+            .toList();
+    return counts.isEmpty() || counts.contains(Optional.empty())
+        ? Optional.empty()
+        : Optional.of(new Measurement(figure, counts.stream().mapToDouble(Optional::get).sum()));
   }
 
   /** Reads the health of each store. With an outbox, a gateway is ready even if Kafka is down. */
-  private void readStores(GatewayReading gateway, Status status) {
+  private Map<Component, Health> stores(GatewayReading gateway) {
     String unreachable = name(gateway) + " cannot reach it";
     Health byReadiness =
         gateway.ready().isUp()
             ? Health.UP
             : Health.unknown(name(gateway) + " cannot publish to it");
-    keepWorst(
-        status,
+    Map<Component, Health> stores = new EnumMap<>(Component.class);
+    stores.put(
         Component.KAFKA,
-        gateway.gauge("_reachable{store=\"kafka\"}", unreachable).orElse(byReadiness));
+        gateway.gauge(GatewaySeries.KAFKA_REACHABLE, unreachable).orElse(byReadiness));
     gateway
-        .gauge("_reachable{store=\"outbox\"}", unreachable)
-        .ifPresent(health -> keepWorst(status, Component.OUTBOX, health));
+        .gauge(GatewaySeries.OUTBOX_REACHABLE, unreachable)
+        .ifPresent(health -> stores.put(Component.OUTBOX, health));
     gateway
-        .gauge("\nhookline_gateway_last_claim_succeeded", unreachable + ", but nothing is lost")
-        .ifPresent(health -> keepWorst(status, Component.REDIS, health));
+        .gauge(GatewaySeries.REDIS_REACHABLE, unreachable + ", but nothing is lost")
+        .ifPresent(health -> stores.put(Component.REDIS, health));
+    return stores;
   }
 
-  private static void keepWorst(Status status, Component store, Health health) {
-    status.components().merge(store, health, (earlier, next) -> earlier.isUp() ? next : earlier);
+  private static Health worse(Health earlier, Health next) {
+    return earlier.isUp() ? next : earlier;
   }
 
   /** A gateway stays ready during these failures, because all gateways may have them at once. */
-  private void readFailures(GatewayReading gateway, Status status) {
+  private List<Observation> failures(GatewayReading gateway) {
+    List<Observation> found = new ArrayList<>();
     JsonNode failing = gateway.settings().path("failing");
     if (failing.isObject()) {
-      status.addConcern(
-          Completeness.bad(
-              "Deliveries are refused",
-              "In the last minute, %s has answered %d of %d signed deliveries with 503. GitHub does not retry: redeliver them within 3 days. The last error: %s"
-                  .formatted(
-                      name(gateway),
-                      failing.path("failed").asLong(),
-                      failing.path("deliveries").asLong(),
-                      failing.path("cause").asText())));
+      found.add(
+          new Concern(
+              Completeness.bad(
+                  "Deliveries are refused",
+                  "In the last minute, %s has answered %d of %d signed deliveries with 503. GitHub does not retry: redeliver them within 3 days. The last error: %s"
+                      .formatted(
+                          name(gateway),
+                          failing.path("failed").asLong(),
+                          failing.path("deliveries").asLong(),
+                          failing.path("cause").asText()))));
     }
     if (gateway.settings().hasNonNull("clock_error")) {
-      status.addConcern(
-          Completeness.bad(
-              "A clock is wrong",
-              "A broker refuses the events of %s because their clocks differ. Synchronize all hosts with NTP. The error: %s"
-                  .formatted(name(gateway), gateway.settings().get("clock_error").asText())));
+      found.add(
+          new Concern(
+              Completeness.bad(
+                  "A clock is wrong",
+                  "A broker refuses the events of %s because their clocks differ. Synchronize all hosts with NTP. The error: %s"
+                      .formatted(name(gateway), gateway.settings().get("clock_error").asText()))));
     }
+    return found;
   }
 
-  private void readSettings(GatewayReading gateway, Status status) {
+  private List<Observation> settingsProblems(GatewayReading gateway) {
+    List<Observation> found = new ArrayList<>();
     String name = name(gateway);
     if (gateway.error().isPresent()) {
-      status.addConcern(
-          Completeness.warning(
-              "Status unknown",
-              "It is unknown whether %s refuses deliveries, because its metrics and settings cannot be read: %s."
-                  .formatted(name, gateway.error().get())));
+      found.add(
+          new Concern(
+              Completeness.warning(
+                  "Status unknown",
+                  "It is unknown whether %s refuses deliveries, because its metrics and settings cannot be read: %s."
+                      .formatted(name, gateway.error().get()))));
     }
     JsonNode settings = gateway.settings();
     String topic = settings.path("topic").asText();
     // An error response, such as for a wrong token, names no topic.
     if (!topic.isEmpty() && expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
-      status.addFault(
-          Completeness.bad(
-              "The gateway writes to another topic",
-              "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
-                  .formatted(gateway.address(), topic, expectedTopic.get())));
+      found.add(
+          new Fault(
+              Completeness.bad(
+                  "The gateway writes to another topic",
+                  "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
+                      .formatted(gateway.address(), topic, expectedTopic.get()))));
     }
     if (settings.hasNonNull("rejected")) {
-      status.warnings.add(
-          "%s rejects its new settings and keeps those of %s: %s"
-              .formatted(
-                  name, settings.path("loaded_at").asText(), settings.get("rejected").asText()));
+      found.add(
+          new Warning(
+              "%s rejects its new settings and keeps those of %s: %s"
+                  .formatted(
+                      name,
+                      settings.path("loaded_at").asText(),
+                      settings.get("rejected").asText())));
     }
     for (JsonNode offer : settings.path("offered_secrets")) {
-      status.warnings.add(
-          "%s/%s was offered the secret %s at %s. Anybody could have sent it, so first enter it at the sender. If the sender accepts it, store it with 'hookline connect … --secret'"
-              .formatted(
-                  offer.path("org").asText(),
-                  offer.path("source").asText(),
-                  offer.path("value").asText(),
-                  offer.path("received_at").asText()));
+      found.add(
+          new Warning(
+              "%s/%s was offered the secret %s at %s. Anybody could have sent it, so first enter it at the sender. If the sender accepts it, store it with 'hookline connect … --secret'"
+                  .formatted(
+                      offer.path("org").asText(),
+                      offer.path("source").asText(),
+                      offer.path("value").asText(),
+                      offer.path("received_at").asText())));
     }
     for (JsonNode section : settings.path("needs_restart")) {
-      status.warnings.add(
-          "restart %s to apply the change of '%s'".formatted(name, section.asText()));
+      found.add(
+          new Warning("restart %s to apply the change of '%s'".formatted(name, section.asText())));
     }
+    return found;
   }
 
   /**

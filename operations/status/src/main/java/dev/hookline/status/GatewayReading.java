@@ -3,6 +3,7 @@ package dev.hookline.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hookline.contract.GatewaySeries;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Optional;
@@ -42,20 +43,8 @@ record GatewayReading(
     return new GatewayReading(listed, address, ready, metrics, settings, error);
   }
 
-  /** Adds up the series of a metric whose name and labels start with the prefix. */
-  long sum(String prefix) {
-    return metrics
-        .lines()
-        .filter(line -> line.startsWith(prefix))
-        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-        .sum();
-  }
-
   /** Converts a gauge to up or unknown: a timeout also gives 0. Returns empty if it is absent. */
-  Optional<Health> gauge(String name, String problem) {
-    if (metrics.contains(name + " 1")) {
-      return Optional.of(Health.UP);
-    }
-    return metrics.contains(name + " 0") ? Optional.of(Health.unknown(problem)) : Optional.empty();
+  Optional<Health> gauge(GatewaySeries series, String problem) {
+    return series.sumIn(metrics).map(value -> value > 0 ? Health.UP : Health.unknown(problem));
   }
 }

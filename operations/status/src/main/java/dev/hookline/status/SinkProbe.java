@@ -2,8 +2,15 @@ package dev.hookline.status;
 
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkClient.SubtaskMetric;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.JobState;
+import dev.hookline.status.Observation.LostFiles;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.ViewWarning;
+import dev.hookline.status.Observation.Warning;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,23 +48,24 @@ final class SinkProbe {
     this.flink = flink;
   }
 
-  /** Adds the sinks' state. The status must already have the health of ClickHouse and the job. */
-  void readInto(Status status) {
-    Optional<List<SubtaskMetric>> metrics =
-        flink.sinkMetrics(Set.of(RETRYING, SKIPPED, INEXACT_VIEWS)).value();
-    metrics.ifPresent(values -> readSkipped(values, status));
-    metrics.orElse(List.of()).stream()
+  /** Reads the sinks' state. The status must already have the health of ClickHouse. */
+  List<Observation> read(Status status) {
+    List<SubtaskMetric> metrics =
+        flink.sinkMetrics(Set.of(RETRYING, SKIPPED, INEXACT_VIEWS)).value().orElse(List.of());
+    List<Observation> found = new ArrayList<>(skipped(metrics));
+    metrics.stream()
         .filter(metric -> metric.name().equals(INEXACT_VIEWS))
         .flatMap(metric -> metric.value().lines())
-        .forEach(view -> status.viewWarnings.add(INEXACT_VIEW.formatted(view)));
-    if (status.clickHouseLostFiles) {
+        .forEach(view -> found.add(new ViewWarning(INEXACT_VIEW.formatted(view))));
+    if (status.last(LostFiles.class).isPresent()) {
       // Replaces the sink's error, which offers to skip the block.
-      status.set(Component.JOB, Health.notReady("ClickHouse must be recovered first"));
-      return;
+      found.add(
+          new ComponentHealth(
+              Component.JOB, Health.notReady("ClickHouse must be recovered first")));
+      return found;
     }
-    Health clickHouse = status.components().get(Component.CLICKHOUSE);
-    if (!clickHouse.responds()) {
-      return; // no block can be written, and the status already says why
+    if (!status.responds(Component.CLICKHOUSE)) {
+      return found; // no block can be written, and the status already says why
     }
     Instant checkpoint =
         flink
@@ -65,15 +73,13 @@ final class SinkProbe {
             .value()
             .map(FlinkClient.CompletedCheckpoint::completedAt)
             .orElse(Instant.EPOCH);
-    Optional<Block> block =
-        retriedBlock(metrics.orElse(List.of()), checkpoint).or(() -> failedBlock(checkpoint));
-    status.set(Figure.JOB_BLOCKED, block.isPresent());
-    block.ifPresent(
-        found -> {
-          status.jobState = "BLOCKED";
-          status.blockedTaskManager = found.taskManager();
-          status.set(Component.JOB, Health.notReady(found.description()));
-        });
+    Optional<Block> block = retriedBlock(metrics, checkpoint).or(() -> failedBlock(checkpoint));
+    found.add(new Measurement(Figure.JOB_BLOCKED, block.isPresent()));
+    if (block.isPresent()) {
+      found.add(new JobState("BLOCKED", block.get().taskManager()));
+      found.add(new ComponentHealth(Component.JOB, Health.notReady(block.get().description())));
+    }
+    return found;
   }
 
   private Optional<Block> retriedBlock(List<SubtaskMetric> metrics, Instant checkpoint) {
@@ -99,20 +105,23 @@ final class SinkProbe {
   }
 
   /** Counts the skipped blocks. All subtasks of a sink count the files of the same directory. */
-  private static void readSkipped(List<SubtaskMetric> metrics, Status status) {
+  private static List<Observation> skipped(List<SubtaskMetric> metrics) {
+    List<Observation> found = new ArrayList<>();
     Map<String, Long> bySink = new HashMap<>();
     metrics.stream()
         .filter(metric -> metric.name().equals(SKIPPED))
         .forEach(metric -> bySink.merge(metric.group(), Long.valueOf(metric.value()), Math::max));
     long skipped = bySink.values().stream().mapToLong(count -> Math.max(0, count)).sum();
     if (skipped > 0) {
-      status.warnings.add(Completeness.skippedBlocks(skipped));
+      found.add(new Warning(Completeness.skippedBlocks(skipped)));
     }
     if (bySink.containsValue(-1L)) {
-      status.warnings.add("the job cannot list the skipped blocks in its rejectedBlocksDirectory");
+      found.add(
+          new Warning("the job cannot list the skipped blocks in its rejectedBlocksDirectory"));
     }
     if (!bySink.isEmpty()) {
-      status.set(Figure.SKIPPED_BLOCKS, skipped);
+      found.add(new Measurement(Figure.SKIPPED_BLOCKS, skipped));
     }
+    return found;
   }
 }

@@ -3,11 +3,19 @@ package dev.hookline.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.progress.ApplicationProgress;
-import java.time.Duration;
+import dev.hookline.clients.progress.ApplicationProgress.Snapshot;
+import dev.hookline.status.Observation.Application;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.GatewaySettings;
+import dev.hookline.status.Observation.JobState;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.RefusalWarning;
+import dev.hookline.status.Observation.ViewWarning;
+import dev.hookline.status.Observation.WorkerTasks;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -15,79 +23,48 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The state of an installation at one moment. {@link StatusReader} fills it. */
+/** The state of an installation at one moment. Immutable; {@link StatusReader} reads it. */
 public final class Status {
 
+  private static final JsonNode MISSING = MissingNode.getInstance();
+
+  private final List<Observation> observations;
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-  final List<String> warnings = new ArrayList<>();
-  final List<Completeness> faults = new ArrayList<>();
-  final List<Completeness> concerns = new ArrayList<>();
-  final List<String> refusalWarnings = new ArrayList<>();
-  ApplicationProgress.Snapshot application = ApplicationProgress.Snapshot.NONE;
-  Map<String, Double> applicationFigures = Map.of();
-  final List<String> viewWarnings = new ArrayList<>();
-  Optional<String> delay = Optional.empty();
-  Optional<String> unknownDelay = Optional.empty();
-  Instant completeUntil = Instant.EPOCH;
-  boolean clickHouseLostFiles;
-  boolean typedTablesTaskHasProblem;
-  String jobState = "unknown";
-  String blockedTaskManager = "";
-  JsonNode gatewaySettings = MissingNode.getInstance();
-  JsonNode workerTasks = MissingNode.getInstance();
 
-  Status() {}
-
-  void set(Component component, Health health) {
-    components.put(component, health);
+  Status(List<? extends Observation> observations) {
+    this.observations = List.copyOf(observations);
+    all(ComponentHealth.class).forEach(found -> components.put(found.component(), found.health()));
+    all(Measurement.class).forEach(found -> figures.put(found.figure(), found.value()));
   }
 
-  void set(Figure figure, long count) {
-    figures.put(figure, (double) count);
+  /** Returns a copy with further observations. */
+  public Status with(List<? extends Observation> more) {
+    return new Status(Stream.concat(observations.stream(), more.stream()).toList());
   }
 
-  void set(Figure figure, boolean isTrue) {
-    set(figure, isTrue ? 1 : 0);
+  <T extends Observation> Stream<T> all(Class<T> kind) {
+    return observations.stream().filter(kind::isInstance).map(kind::cast);
   }
 
-  void set(Figure figure, Duration duration) {
-    figures.put(figure, Math.max(0, duration.toMillis()) / 1000.0);
-  }
-
-  /** Adds a reason why events are missing although every component may be up. */
-  void addFault(Completeness fault) {
-    faults.add(fault);
-    warnings.add(fault.reason());
-  }
-
-  /**
-   * Adds a reason why the status is not good. It ranks below missing data and outages, and above
-   * the earlier concerns of its level.
-   */
-  void addConcern(Completeness concern) {
-    concerns.add(0, concern);
-    warnings.add(concern.reason());
-  }
-
-  /** Adds a problem that no component can report. */
-  public void addWarning(String warning) {
-    warnings.add(warning);
+  <T extends Observation> Optional<T> last(Class<T> kind) {
+    return all(kind).reduce((earlier, later) -> later);
   }
 
   /** Returns each component's health. A component is missing if nothing is known about it. */
   public Map<Component, Health> components() {
-    return components;
+    return Collections.unmodifiableMap(components);
   }
 
   /** Returns the figures. A figure is missing if its component did not report it. */
   public Map<Figure, Double> figures() {
-    return figures;
+    return Collections.unmodifiableMap(figures);
   }
 
   /** Returns the figures of the pipeline and of the application, sorted by label. */
   public Map<String, Double> figuresByLabel() {
-    Map<String, Double> all = new TreeMap<>(applicationFigures);
+    Map<String, Double> all = new TreeMap<>();
+    last(Application.class).map(Application::figures).ifPresent(all::putAll);
     figures.forEach((figure, value) -> all.put(figure.label(), value));
     return all;
   }
@@ -117,22 +94,22 @@ public final class Status {
    * block, or {@code unknown}.
    */
   public String jobState() {
-    return jobState;
+    return last(JobState.class).map(JobState::name).orElse("unknown");
   }
 
   /** Returns the resource id of the TaskManager that cannot write a block, or an empty string. */
   public String blockedTaskManager() {
-    return blockedTaskManager;
+    return last(JobState.class).map(JobState::blockedTaskManager).orElse("");
   }
 
   /** Returns how far the application has processed what the job wrote. */
-  public ApplicationProgress.Snapshot application() {
-    return application;
+  public Snapshot application() {
+    return last(Application.class).map(Application::progress).orElse(Snapshot.NONE);
   }
 
   /** Returns one gateway's {@code /settings} with the refusals of all, or a missing node. */
   public JsonNode gatewaySettings() {
-    return gatewaySettings;
+    return last(GatewaySettings.class).map(GatewaySettings::json).orElse(MISSING).deepCopy();
   }
 
   /**
@@ -140,18 +117,19 @@ public final class Status {
    * node.
    */
   public JsonNode workerTasks() {
-    return workerTasks;
+    return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();
   }
 
   /** Returns whether the worker reports a failure or a backlog in filling the typed tables. */
   public boolean hasIncompleteTypedTables() {
     // While ClickHouse is down, the task fails even if there is no typed table.
-    return isUp(Component.CLICKHOUSE) && typedTablesTaskHasProblem;
+    return isUp(Component.CLICKHOUSE)
+        && WorkerProbe.hasProblem(workerTasks(), WorkerProbe.TYPED_TABLES_TASK);
   }
 
   /** Returns one line for each source that worked and now gets only 401. */
   public List<String> refusalWarnings() {
-    return refusalWarnings;
+    return all(RefusalWarning.class).map(RefusalWarning::text).toList();
   }
 
   /** Returns one line for each component that is not up. */
@@ -169,7 +147,7 @@ public final class Status {
 
   /** Returns one line for each inexact view and each failed derived table. It quotes no payload. */
   public List<String> viewWarnings() {
-    return viewWarnings;
+    return all(ViewWarning.class).map(ViewWarning::text).toList();
   }
 
   /**
@@ -177,8 +155,9 @@ public final class Status {
    * or wrong, one of the lines says why.
    */
   public List<String> problems() {
-    List<String> problems = new ArrayList<>();
-    Stream.of(outages(), warnings, viewWarnings).forEach(problems::addAll);
+    List<String> problems = new ArrayList<>(outages());
+    all(Observation.Listed.class).forEach(listed -> problems.add(listed.text()));
+    problems.addAll(viewWarnings());
     Completeness data = Completeness.of(this);
     if (data.level() == Completeness.Level.BAD
         && problems.stream().noneMatch(line -> line.contains(data.reason()))) {
@@ -200,6 +179,10 @@ public final class Status {
   /** Returns whether the component is known to be up. */
   public boolean isUp(Component component) {
     return components.containsKey(component) && components.get(component).isUp();
+  }
+
+  boolean responds(Component component) {
+    return components.containsKey(component) && components.get(component).responds();
   }
 
   boolean isUnknown(Component component) {

@@ -5,8 +5,15 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Numbers;
 import dev.hookline.contract.Topics;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.Fault;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Warning;
+import dev.hookline.status.Observation.WorkerTasks;
 import java.io.IOException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
 public final class WorkerProbe {
@@ -38,55 +45,72 @@ public final class WorkerProbe {
     return JSON.createObjectNode().put("problem", text);
   }
 
-  void readInto(Status status) {
+  static boolean hasProblem(JsonNode tasks, String name) {
+    for (JsonNode task : tasks) {
+      if (task.path("name").asText().equals(name)) {
+        return !task.path("detail").asText().isEmpty();
+      }
+    }
+    return false;
+  }
+
+  /** Asks the worker. What the status already knows of Kafka and the outbox takes precedence. */
+  List<Observation> read(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
-    status.set(Component.WORKER, health);
-    DelayProbe.askWorker(worker, status);
+    List<Observation> found = new ArrayList<>(DelayProbe.askWorker(worker, health));
+    found.add(new ComponentHealth(Component.WORKER, health));
+
     if (!health.responds()) {
-      return;
+      return found;
     }
     try {
-      status.workerTasks = JSON.readTree(Health.get(worker, "/tasks").body());
-      for (JsonNode task : status.workerTasks) {
+      JsonNode tasks = JSON.readTree(Health.get(worker, "/tasks").body());
+      found.add(new WorkerTasks(tasks));
+      for (JsonNode task : tasks) {
         String name = task.path("name").asText();
         String detail = task.path("detail").asText();
         if (task.path("state").asText().equals("running") && !detail.isEmpty()) {
-          status.warnings.add(name + ": " + detail);
+          found.add(new Warning(name + ": " + detail));
         }
-        status.typedTablesTaskHasProblem |= name.equals(TYPED_TABLES_TASK) && !detail.isEmpty();
       }
       // A reader with access to Kafka has a newer value.
       if (!status.figures().containsKey(Figure.LAG_SECONDS)) {
         Http.Response expiry = Health.get(worker, "/unread-expiry");
         if (expiry.body().matches("[0-9]+")) {
-          status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, Long.parseLong(expiry.body()));
+          found.add(
+              new Measurement(
+                  Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, Long.parseLong(expiry.body())));
         }
       }
     } catch (IOException e) {
-      status.warnings.add("cannot read the worker's tasks: " + e.getMessage());
+      found.add(new Warning("cannot read the worker's tasks: " + e.getMessage()));
     }
     for (JsonNode backlog : alerts().path("destinations")) {
       String destination = backlog.path("destination").asText();
       long pending = backlog.path("pending").asLong();
       long failed = backlog.path("failed").asLong();
       if (destination.equals(Topics.WEBHOOK_EVENTS)) {
-        status.set(Figure.OUTBOX_EVENTS, pending + failed);
-        status.components().putIfAbsent(Component.OUTBOX, Health.UP);
+        found.add(new Measurement(Figure.OUTBOX_EVENTS, pending + failed));
+        Health outbox = status.components().getOrDefault(Component.OUTBOX, Health.UP);
+        found.add(new ComponentHealth(Component.OUTBOX, outbox));
         if (failed > 0) {
-          status.addFault(
-              Completeness.bad(
-                  "Events are stuck in the outbox",
-                  "The outbox keeps "
-                      + Numbers.count(failed, "accepted event")
-                      + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
-                      + " and 'hookline outbox retry --to webhook-events --state failed'."));
+          found.add(
+              new Fault(
+                  Completeness.bad(
+                      "Events are stuck in the outbox",
+                      "The outbox keeps "
+                          + Numbers.count(failed, "accepted event")
+                          + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
+                          + " and 'hookline outbox retry --to webhook-events --state failed'.")));
         }
       }
       if (pending + failed > 0) {
-        status.warnings.add(
-            "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
-                .formatted(pending, failed, destination));
+        found.add(
+            new Warning(
+                "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
+                    .formatted(pending, failed, destination)));
       }
     }
+    return found;
   }
 }

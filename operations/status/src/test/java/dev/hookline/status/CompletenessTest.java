@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.flink.FlinkClient.Subtask;
 import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
+import dev.hookline.status.Observation.Application;
+import dev.hookline.status.Observation.CompleteUntil;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.JobState;
+import dev.hookline.status.Observation.Measurement;
 import dev.hookline.testsupport.junit.StubServer;
 import java.time.Instant;
 import java.util.List;
@@ -19,28 +24,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompletenessTest {
   private static final Instant NOW = Instant.parse("2026-03-02T14:00:21.123Z");
 
-  private final Status status = new Status();
+  private Status status =
+      new Status(
+          List.of(
+              new Measurement(Figure.AUDIT_OK, true),
+              new Measurement(Figure.COMPLETE_AGE_SECONDS, 100),
+              new Measurement(Figure.AUDIT_AGE_SECONDS, 90),
+              new Measurement(Figure.CHECKPOINT_AGE_SECONDS, 1),
+              new Measurement(Figure.LAG_RECORDS, 0),
+              new Measurement(Figure.OUTBOX_EVENTS, 0)));
 
   @BeforeEach
   void everythingIsUp() {
     Stream.of(Component.values())
-        .forEach(component -> status.components().put(component, Health.UP));
-    status
-        .figures()
-        .putAll(
-            Map.of(
-                Figure.AUDIT_OK,
-                1.0,
-                Figure.COMPLETE_AGE_SECONDS,
-                100.0,
-                Figure.AUDIT_AGE_SECONDS,
-                90.0,
-                Figure.CHECKPOINT_AGE_SECONDS,
-                1.0,
-                Figure.LAG_RECORDS,
-                0.0,
-                Figure.OUTBOX_EVENTS,
-                0.0));
+        .forEach(component -> add(new ComponentHealth(component, Health.UP)));
+  }
+
+  private void add(Observation observation) {
+    status = status.with(List.of(observation));
+  }
+
+  /** Sets a figure, or removes it if the value is null. */
+  private void set(Figure figure, Double value) {
+    status =
+        new Status(
+            status
+                .all(Observation.class)
+                .filter(found -> !(found instanceof Measurement old && old.figure() == figure))
+                .toList());
+    if (value != null) {
+      add(new Measurement(figure, value));
+    }
   }
 
   @ParameterizedTest
@@ -54,7 +68,7 @@ class CompletenessTest {
     "CLICKHOUSE, ClickHouse is down"
   })
   void completeDataNeedsEveryComponentThatAnEventPassesThrough(Component component, String title) {
-    status.components().put(component, Health.down("killed"));
+    add(new ComponentHealth(component, Health.down("killed")));
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
     assertThat(status.metrics())
@@ -64,7 +78,7 @@ class CompletenessTest {
   @ParameterizedTest
   @CsvSource({"GATEWAY, gateway", "ADMIN, gateway", "JOB, JobManager", "CLICKHOUSE, ClickHouse"})
   void aSlowComponentIsNamedAndNeitherCalledDownNorHealthy(Component component, String name) {
-    status.components().put(component, Health.unknown("timed out"));
+    add(new ComponentHealth(component, Health.unknown("timed out")));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Status unknown");
     assertThat(Completeness.of(status).reason()).contains(name);
@@ -93,7 +107,7 @@ class CompletenessTest {
     "CHECKPOINT_AGE_SECONDS, , Data is behind"
   })
   void completeDataNeedsAPassedAuditAndAJobThatKeepsUp(Figure figure, Double value, String title) {
-    status.figures().compute(figure, (name, old) -> value);
+    set(figure, value);
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
   }
@@ -102,7 +116,7 @@ class CompletenessTest {
   @CsvSource({"AUDIT_LOST, 37, false", "AUDIT_OK, 0, false", "LAG_RECORDS, 1001, true"})
   void dataThatIsWrongIsUnhealthyThoughEverythingIsUp(
       Figure figure, double value, boolean healthy) {
-    status.figures().put(figure, value);
+    set(figure, value);
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
   }
@@ -111,12 +125,15 @@ class CompletenessTest {
   @CsvSource({"59, 600, true", "60, 5, false", ", 59, true", ", 60, false"})
   void aRunningJobWithoutCheckpointsIsAProblemThatNamesItsTaskManagers(
       Double checkpointAge, double uptime, boolean healthy) {
-    status.figures().compute(Figure.CHECKPOINT_AGE_SECONDS, (name, old) -> checkpointAge);
-    status.figures().put(Figure.RUNNING_SECONDS, uptime);
+    set(Figure.CHECKPOINT_AGE_SECONDS, checkpointAge);
+    set(Figure.RUNNING_SECONDS, uptime);
 
-    StallProbe.check(
-        status,
-        () -> List.of(new Subtask(1, "RUNNING", "tm-2"), new Subtask(0, "RUNNING", "tm-1")));
+    status =
+        status.with(
+            JobProbe.checkStall(
+                status,
+                () ->
+                    List.of(new Subtask(1, "RUNNING", "tm-2"), new Subtask(0, "RUNNING", "tm-1"))));
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
     assertThat(status.problems())
@@ -130,7 +147,7 @@ class CompletenessTest {
       throws Exception {
     try (StubServer worker = new StubServer().stub("/readyz", "ok").stub("/tasks", "[]")) {
       Optional.ofNullable(delay).ifPresent(text -> worker.stub("/delay", text));
-      new WorkerProbe(worker.base()).readInto(status);
+      status = status.with(new WorkerProbe(worker.base()).read(status));
     }
     assertThat(Completeness.of(status).title()).isEqualTo(title);
   }
@@ -138,29 +155,31 @@ class CompletenessTest {
   @ParameterizedTest
   @CsvSource({"49, All accepted events counted", "50, Data is behind", ", Status unknown"})
   void withoutAWorkerOneOldRecordIsBehind(Double seconds, String title) {
-    status.set(Figure.LAG_RECORDS, 1);
-    status.figures().compute(Figure.LAG_SECONDS, (name, old) -> seconds);
+    add(new Measurement(Figure.LAG_RECORDS, 1));
+    set(Figure.LAG_SECONDS, seconds);
 
-    DelayProbe.useLag(status);
+    status = status.with(DelayProbe.useLag(status));
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
   }
 
   @Test
   void aBlockedJobNamesItsTaskManager() {
-    status.set(Figure.JOB_BLOCKED, true);
-    status.blockedTaskManager = "tm-2";
+    add(new Measurement(Figure.JOB_BLOCKED, true));
+    add(new JobState("BLOCKED", "tm-2"));
 
     assertThat(Completeness.of(status).reason()).contains("from the TaskManager tm-2.");
   }
 
   @Test
   void deletedEventsAreNotJustBehind() {
-    status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));
+    add(
+        new ComponentHealth(
+            Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records"))));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Unread events were lost");
 
-    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
+    add(new Measurement(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond()));
     assertThat(Completeness.of(status).title())
         .as("while the remaining events are about to expire")
         .isEqualTo("Unread events were lost");
@@ -170,7 +189,7 @@ class CompletenessTest {
   @Test
   void aJobThatHasLostItsRecordsDoesNotComeBackByItself() {
     String cause = RecordLoss.READ_RECORDS_LOST.tag("the topic was recreated");
-    status.set(Component.JOB, Health.notReady("the job is RESTARTING: " + cause));
+    add(new ComponentHealth(Component.JOB, Health.notReady("the job is RESTARTING: " + cause)));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Kafka has lost data");
   }
@@ -180,15 +199,15 @@ class CompletenessTest {
   void wrongDataIsAProblemWithAWayOut(Figure figure, double value, String command) {
     assertThat(status.problems()).isEmpty();
 
-    status.figures().put(figure, value);
+    set(figure, value);
 
     assertThat(status.problems()).singleElement().asString().contains(command);
   }
 
   @Test
   void saysWhenUnreadEventsExpireAndWhyTheyWait() {
-    status.set(Component.CLICKHOUSE, Health.down("killed"));
-    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
+    add(new ComponentHealth(Component.CLICKHOUSE, Health.down("killed")));
+    add(new Measurement(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond()));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Unread events will be lost");
     assertThat(Completeness.of(status).reason()).contains("ClickHouse", "2026-03-02T14:00:00Z");
@@ -197,10 +216,10 @@ class CompletenessTest {
 
   @Test
   void completeDataSaysUntilWhen() {
-    status.completeUntil = Instant.parse("2026-03-02T14:00:00.123Z");
+    add(new CompleteUntil(Instant.parse("2026-03-02T14:00:00.123Z")));
     assertThat(Completeness.of(status).until()).isEqualTo("2026-03-02T14:00:00Z");
 
-    status.figures().put(Figure.AUDIT_LOST, 37.0);
+    set(Figure.AUDIT_LOST, 37.0);
     assertThat(Completeness.of(status).until()).isNull();
     assertThat(Completeness.of(status).reason()).contains("37 events", "'hookline recover'");
   }
@@ -212,16 +231,17 @@ class CompletenessTest {
 
   @Test
   void theLagOfAnApplicationIsAWarningForItsOrganisation() {
-    status.application =
+    ApplicationProgress.Snapshot progress =
         new ApplicationProgress.Snapshot() {
           @Override
           public Optional<String> lagReason(String org, boolean isWorkerDown) {
             return Optional.of("Start it.").filter(text -> isWorkerDown && !org.equals("quiet"));
           }
         };
+    add(new Application(progress, Map.of()));
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
 
-    status.components().put(Component.WORKER, Health.down("killed"));
+    add(new ComponentHealth(Component.WORKER, Health.down("killed")));
 
     assertThat(Completeness.of(status, "busy"))
         .isEqualTo(
@@ -232,13 +252,14 @@ class CompletenessTest {
 
   @Test
   void aFailureOfAnApplicationConcernsOnlyItsOrganisation() {
-    status.application =
+    ApplicationProgress.Snapshot progress =
         new ApplicationProgress.Snapshot() {
           @Override
           public Optional<String> failureReason(String org) {
             return Optional.of("A bug.").filter(text -> !org.equals("quiet"));
           }
         };
+    add(new Application(progress, Map.of()));
 
     assertThat(status.isHealthy()).isFalse();
     assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
@@ -248,7 +269,7 @@ class CompletenessTest {
 
   @Test
   void withAnOutboxTheGatewayStillReceivesWithoutKafka() {
-    status.components().put(Component.KAFKA, Health.down("killed"));
+    add(new ComponentHealth(Component.KAFKA, Health.down("killed")));
     assertThat(Completeness.of(status).reason()).startsWith("Accepted events wait in the outbox");
   }
 
@@ -256,10 +277,10 @@ class CompletenessTest {
   void anEventThatHasFailedInTheOutboxIsNotCounted() throws Exception {
     String alerts = "{\"destinations\": [{\"destination\": \"webhook-events\", \"failed\": 1}]}";
     try (StubServer worker = new StubServer().stub("/tasks", "[]").stub("/alerts", alerts)) {
-      new WorkerProbe(worker.base()).readInto(status);
+      status = status.with(new WorkerProbe(worker.base()).read(status));
     }
     assertThat(Completeness.of(status).title()).isEqualTo("Events are stuck in the outbox");
     assertThat(status.isHealthy()).isFalse();
-    assertThat(status.warnings).anyMatch(text -> text.contains("1 accepted event too large"));
+    assertThat(status.problems()).anyMatch(text -> text.contains("1 accepted event too large"));
   }
 }

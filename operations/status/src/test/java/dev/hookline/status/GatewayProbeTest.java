@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.status.Completeness.Level;
+import dev.hookline.status.Observation.ComponentHealth;
+import dev.hookline.status.Observation.Fault;
+import dev.hookline.status.Observation.Measurement;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,24 +50,44 @@ class GatewayProbeTest {
 
   /** Returns a status in which all but the gateways is good. */
   private static Status statusOf(List<GatewayReading> gateways) {
-    Status status = new Status();
-    status.set(Component.CLICKHOUSE, Health.UP);
-    status.set(Component.JOB, Health.UP);
-    status.set(Figure.CHECKPOINT_AGE_SECONDS, 1);
-    status.set(Figure.COMPLETE_AGE_SECONDS, 1);
-    new GatewayProbe(Optional.empty(), gateways, Optional.of("a.webhook-events")).readInto(status);
-    return status;
+    return new Status(
+            List.of(
+                new ComponentHealth(Component.CLICKHOUSE, Health.UP),
+                new ComponentHealth(Component.JOB, Health.UP),
+                new Measurement(Figure.CHECKPOINT_AGE_SECONDS, 1),
+                new Measurement(Figure.COMPLETE_AGE_SECONDS, 1)))
+        .with(new GatewayProbe(Optional.empty(), gateways, Optional.of("a.webhook-events")).read());
+  }
+
+  @Test
+  void aMetricThatAGatewayLacksIsUnknown() {
+    second.stub(
+        "/metrics",
+        """
+        hookline_gateway_responses_seconds_count{last_outcome="accepted"} 5
+        hookline_gateway_responses_seconds_count{a="b",outcome="duplicate"} 1.5E7
+        hookline_gateway_refusals_total_v2{org="acme"} 5
+        hookline_gateway_was_reachable{store="outbox"} 1.0
+        hookline_gateway_last_claim_succeeded NaN
+        """);
+
+    Status status = read(first.base(), second.base());
+
+    assertThat(status.figures()).doesNotContainKeys(Figure.ACCEPTED, Figure.REFUSED);
+    assertThat(status.components()).doesNotContainKeys(Component.OUTBOX, Component.REDIS);
+    assertThat(read(second.base()).figures()).containsEntry(Figure.DUPLICATES, 1.5e7);
   }
 
   @Test
   void warnsOfAGatewayWithAnotherPrefix() {
-    assertThat(read(first.base(), second.base()).warnings).isEmpty();
+    assertThat(read(first.base(), second.base()).problems()).isEmpty();
 
     second.stub("/settings", "{\"topic\": \"b.webhook-events\"}");
     Status status = read(first.base(), second.base());
 
-    assertThat(status.warnings.toString()).contains("b.webhook-events instead of a.webhook-events");
-    assertThat(status.faults).hasSize(1);
+    assertThat(status.problems().toString())
+        .contains("b.webhook-events instead of a.webhook-events");
+    assertThat(status.all(Fault.class)).hasSize(1);
   }
 
   @Test
