@@ -39,6 +39,14 @@ groups:
           summary: The job completes no checkpoints, so no new event is counted.
           runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
 
+      - alert: HooklinePartitionStalled
+        expr: hookline_pipeline_stalled_partitions > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The job runs, but makes no progress on a partition in which events wait.
+          runbook: Run 'hookline status' for the partition. Then follow docs/operate/troubleshooting.md#a-partition-is-stalled.
+
       - alert: HooklineUnreadEventsExpire
         # The metric exists while the oldest unread event is over a day old.
         expr: hookline_pipeline_unread_expiry_timestamp_seconds

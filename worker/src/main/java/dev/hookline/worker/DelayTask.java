@@ -6,18 +6,23 @@ import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.EndMarkers;
 import dev.hookline.status.DelayProbe;
+import dev.hookline.status.PartitionProbe;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the status when accepted events wait for too long, however few they are. It keeps the last
  * time before which the job is known to have committed every accepted event. That time gets old if
- * a partition stalls, if Kafka does not confirm its ends, and also if this task hangs.
+ * a partition stalls, if Kafka does not confirm its ends, and also if this task hangs. It also
+ * names the stalled partitions, for {@link PartitionProbe}.
  */
 final class DelayTask implements PeriodicTask {
   static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -27,6 +32,9 @@ final class DelayTask implements PeriodicTask {
 
   private static final String NO_ANSWER = "Kafka has not answered the worker yet.";
 
+  /** A partition with unread records, and the job's committed offset in it. */
+  private record Backlog(int partition, long offset) {}
+
   private final KafkaConfig kafka;
   private final BooleanSupplier outboxMayHaveEvents;
   private final LongSupplier nanoTime;
@@ -35,6 +43,8 @@ final class DelayTask implements PeriodicTask {
   private long nextMarkerNanos;
   private volatile Optional<Long> caughtUpNanos = Optional.empty();
   private volatile String cause = NO_ANSWER;
+  private final Map<Backlog, Long> firstSeenNanos = new HashMap<>();
+  private volatile String stalled = "";
 
   DelayTask(KafkaConfig kafka, BooleanSupplier outboxMayHaveEvents, LongSupplier nanoTime) {
     this.kafka = kafka;
@@ -54,6 +64,33 @@ final class DelayTask implements PeriodicTask {
     } catch (HooklineException | KafkaException e) {
       cause = "The worker cannot check: " + e.getMessage() + ".";
     }
+    stalled = log == null ? "" : findStalled();
+  }
+
+  /** Uses no marker, because there is none while the outbox has events or replicas are down. */
+  private String findStalled() {
+    try {
+      long now = nanoTime.getAsLong();
+      Map<Integer, Long> committed = log.committed();
+      List<Backlog> backlogs =
+          log.unconfirmed().unreadPartitions(committed).stream()
+              .map(partition -> new Backlog(partition, committed.getOrDefault(partition, -1L)))
+              .toList();
+      firstSeenNanos.keySet().retainAll(backlogs);
+      backlogs.forEach(backlog -> firstSeenNanos.putIfAbsent(backlog, nanoTime.getAsLong()));
+      long timeout = PartitionProbe.STALL_TIMEOUT.toNanos();
+      return backlogs.stream()
+          .filter(backlog -> now - firstSeenNanos.get(backlog) >= timeout)
+          .map(backlog -> Integer.toString(backlog.partition()))
+          .collect(Collectors.joining("\n"));
+    } catch (HooklineException | KafkaException e) {
+      return ""; // the delay reports that Kafka does not respond
+    }
+  }
+
+  /** Returns the numbers of the stalled partitions, one on each line. */
+  String stalled() {
+    return stalled;
   }
 
   private void addMarkerIfDue() {

@@ -53,6 +53,7 @@ final class WorkerRoutes {
     javalin.routes.get("/tasks", request -> request.json(tasks.get()));
     javalin.routes.get("/unread-expiry", request -> request.result(lag.expiry()));
     javalin.routes.get("/delay", request -> request.result(delay.delay()));
+    javalin.routes.get("/stalled-partitions", request -> request.result(delay.stalled()));
     javalin.routes.get(
         "/alerts",
         request -> request.json(outbox.map(OutboxReport::alerts).orElse(ALERTS_ARE_OFF)));

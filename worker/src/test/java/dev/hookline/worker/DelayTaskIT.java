@@ -10,6 +10,7 @@ import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.DelayProbe;
+import dev.hookline.status.PartitionProbe;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,18 +55,36 @@ class DelayTaskIT {
       nanos.addAndGet(DelayProbe.MAX_DELAY.toNanos());
       awaitDelay(task, ".* has not read the partitions \\[2] .*");
 
-      admin
-          .alterConsumerGroupOffsets(
-              "delay." + WebhookLog.JOB_GROUP,
-              Map.of(new TopicPartition(kafka.topic(), 2), new OffsetAndMetadata(1)))
-          .all()
-          .get();
+      commit(admin, kafka, 1);
       awaitDelay(task, "");
 
       outboxHasEvents.set(true);
       nanos.addAndGet(DelayProbe.MAX_DELAY.toNanos());
       awaitDelay(task, ".* The outbox has events.*");
+
+      for (int i = 0; i < 2; i++) {
+        producer.send(new ProducerRecord<>(kafka.topic(), 2, "key", "body")).get();
+      }
+      assertThat(stalledAMinuteLater(task)).as("the partition was idle until now").isEmpty();
+      assertThat(stalledAMinuteLater(task)).isEqualTo("2");
+      commit(admin, kafka, 2);
+      assertThat(stalledAMinuteLater(task)).as("the job is catching up").isEmpty();
     }
+  }
+
+  private String stalledAMinuteLater(DelayTask task) {
+    nanos.addAndGet(PartitionProbe.STALL_TIMEOUT.toNanos());
+    task.runOnce();
+    return task.stalled();
+  }
+
+  private static void commit(Admin admin, KafkaConfig kafka, long offset) throws Exception {
+    admin
+        .alterConsumerGroupOffsets(
+            "delay." + WebhookLog.JOB_GROUP,
+            Map.of(new TopicPartition(kafka.topic(), 2), new OffsetAndMetadata(offset)))
+        .all()
+        .get();
   }
 
   private static void awaitDelay(DelayTask task, String pattern) {

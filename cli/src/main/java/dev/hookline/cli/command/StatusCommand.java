@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
     description = "Show what is running, and whether the data is complete.",
     footer = {
       "",
-      "The exit code is 1 if the job or any component except Redis is not up, or if data"
-          + " is missing or wrong. Otherwise it is 0."
+      "The exit code is 1 if the job or any component except Redis is not up, if a partition"
+          + " is stalled, or if data is missing or wrong. Otherwise it is 0."
     })
 public final class StatusCommand extends JsonCommand {
 

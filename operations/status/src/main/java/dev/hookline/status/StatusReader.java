@@ -86,6 +86,11 @@ public final class StatusReader {
     if (status.isUp(Component.FLINK)) {
       status = status.with(new SinkProbe(client).read(status));
     }
+    if (worker.isPresent() && status.responds(Component.WORKER)) {
+      status = status.with(PartitionProbe.askWorker(worker.get(), status));
+    } else if (worker.isEmpty() && kafka.isPresent()) {
+      status = status.with(PartitionProbe.watch(kafka.get(), client, status));
+    }
     return status;
   }
 

@@ -163,6 +163,21 @@ class CompletenessTest {
     assertThat(Completeness.of(status).title()).isEqualTo(title);
   }
 
+  @ParameterizedTest
+  @CsvSource({"59, true", "60, false"})
+  void aStalledPartitionFailsUnlessTheJobHasJustStarted(double uptime, boolean healthy)
+      throws Exception {
+    set(Figure.RUNNING_SECONDS, uptime);
+    try (StubServer worker = new StubServer().stub("/stalled-partitions", "2\n5")) {
+      status = status.with(PartitionProbe.askWorker(worker.base(), status));
+    }
+
+    assertThat(status.isHealthy()).isEqualTo(healthy);
+    assertThat(status.problems())
+        .hasSize(healthy ? 0 : 1)
+        .allMatch(line -> line.contains("partitions [2, 5]") && line.contains("restart"));
+  }
+
   @Test
   void aBlockedJobNamesItsTaskManager() {
     add(new Measurement(Figure.JOB_BLOCKED, true));
