@@ -69,6 +69,7 @@ class PrivilegesTest {
     Map<Boolean, List<Migration>> isBaseline =
         Schema.pipeline().migrations().stream()
             .filter(Migration::needsUsers)
+            .filter(file -> file.version() <= 109) // Later files run on every database.
             .collect(Collectors.partitioningBy(file -> file.isSkippedAfter(allApplied)));
     Set<String> baseline = settingsAndGrants(isBaseline.get(true));
     Set<String> upgrade = settingsAndGrants(isBaseline.get(false));

@@ -31,7 +31,11 @@ class ReadingViewsIT extends SchemaContract {
   @Override
   protected List<String> deduplicatedTables() {
     return List.of(
-        "employee_metrics_hourly", "events_by_hour", "normalized_events", "rejected_events");
+        "employee_metrics_hourly",
+        "event_keys",
+        "events_by_hour",
+        "normalized_events",
+        "rejected_events");
   }
 
   @Override

@@ -50,7 +50,7 @@ public record WebhookSinks(
    * Hookline's own materialized views, which the sink validates on startup. If a user's view could
    * count a block twice or miss it, that only causes a warning.
    */
-  static final Set<String> STRICT_VIEWS = Set.of("fill_events_by_hour");
+  static final Set<String> STRICT_VIEWS = Set.of("fill_event_keys", "fill_events_by_hour");
 
   /**
    * Long enough that in practice only checkpoints flush the objects. Flushing earlier would only

@@ -46,7 +46,11 @@ public final class ClickHouseTables {
     ClickHouseTables tables = new ClickHouseTables(server);
     for (String table :
         List.of(
-            "normalized_events", "events_by_hour", "employee_metrics_hourly", "rejected_events")) {
+            "normalized_events",
+            "event_keys",
+            "events_by_hour",
+            "employee_metrics_hourly",
+            "rejected_events")) {
       tables.lines("TRUNCATE TABLE hookline." + table);
     }
     ObjectTypes.all().forEach(type -> tables.lines("TRUNCATE TABLE hookline." + type.table()));

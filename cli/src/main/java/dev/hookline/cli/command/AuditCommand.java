@@ -3,12 +3,14 @@ package dev.hookline.cli.command;
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.LossDetector;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Durations;
+import dev.hookline.status.StoredLosses;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,19 +61,40 @@ public final class AuditCommand extends JsonCommand {
     Installation installation = loadInstallation();
     AuditPrinter printer = new AuditPrinter(terminal::print);
     AuditReport report;
+    StoredLosses losses;
     try (Progress progress = terminal.progress("audit")) {
+      progress.setStep("looking for vanished events");
+      losses = findLosses(installation);
       report =
           new Audit(installation.connections(), from, Duration.ofSeconds(wait), progress::setStep)
-              .run(printer::printEvents);
+              .run(events -> printer.printEvents(events.withLosses(losses)))
+              .withLosses(losses);
     }
     AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
-    printer.print(report);
+    printer.print(report, losses);
     terminal.result(report.toJson());
+    if (losses.isOpen()) {
+      return ExitCode.CHECK_FAILED;
+    }
     return switch (report.verdict()) {
       case PASSED -> ExitCode.OK;
       case FAILED -> ExitCode.CHECK_FAILED;
       case NOTHING_COMPARED -> ExitCode.ERROR;
     };
+  }
+
+  private StoredLosses findLosses(Installation installation) {
+    try {
+      return installation
+          .writer()
+          .map(LossDetector::new)
+          .map(detector -> since == null ? detector.checkAll() : detector.check())
+          .orElseGet(
+              () -> new LossDetector(installation.connections().clickHouse()).findReadOnly());
+    } catch (HooklineException e) {
+      // A rejected query says nothing about the events, so the exit code must not be 1.
+      throw HooklineException.error(e.getMessage(), e);
+    }
   }
 
   static Instant parseSince(String text, Instant now) {

@@ -2,6 +2,7 @@ package dev.hookline.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.audit.AuditReport;
+import dev.hookline.status.StoredLosses;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class AuditPrinter {
   }
 
   /** Prints the final report, except for the lines that {@link #printEvents} has printed. */
-  void print(AuditReport report) {
+  void print(AuditReport report, StoredLosses losses) {
     printDetails(report);
     report
         .application()
@@ -43,11 +44,16 @@ final class AuditPrinter {
       out.accept(
           "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
     }
-    if (report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {
+    if (losses.isOpen()) {
+      out.accept("  " + losses.message());
+    } else if (report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {
       String condition = report.settled() ? "to correct it" : "if these counts are final";
       out.accept("  " + condition + ", run 'hookline recover'");
     }
-    out.accept(verdict("audit", report));
+    out.accept(
+        losses.isOpen() && report.verdict() != AuditReport.Verdict.FAILED
+            ? "audit failed: a part was detached"
+            : verdict("audit", report));
   }
 
   private void printDetails(AuditReport report) {

@@ -10,6 +10,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupService;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Hookline can keep receiving events during a backup. The backup.to setting"
           + " (HOOKLINE_BACKUP_TO) says where backups are stored.",
-      "'hookline recover --backup latest' restores the newest backup."
+      "'hookline recover --backup latest' restores the newest backup.",
+      "Exit code 1: a part is damaged, or the backup was made but stored rows have vanished."
     })
 public final class BackupCommand extends JsonCommand {
 
@@ -44,14 +46,13 @@ public final class BackupCommand extends JsonCommand {
     Terminal terminal = terminal();
     BackupService backups = loadInstallation().backups();
     if (action == null) {
-      create(backups, terminal);
-    } else {
-      list(backups, terminal);
+      return create(backups, terminal);
     }
+    list(backups, terminal);
     return ExitCode.OK;
   }
 
-  private void create(BackupService backups, Terminal terminal) {
+  private int create(BackupService backups, Terminal terminal) {
     Backup backup;
     try (Progress progress = terminal.progress("backup")) {
       progress.setStep("writing to " + backups.location());
@@ -61,7 +62,12 @@ public final class BackupCommand extends JsonCommand {
         "created the backup %s (%s) in %s"
             .formatted(backup.name(), kind(backup), backups.location()));
     backups.warning(backup).ifPresent(warning -> terminal.log("warning: " + warning));
+    Optional<String> missing = backups.missingData();
+    missing.ifPresent(
+        problem ->
+            terminal.log("warning: this backup may lack data, so keep the older ones. " + problem));
     terminal.result(toJson(backup).put("location", backups.location()));
+    return missing.isPresent() ? ExitCode.CHECK_FAILED : ExitCode.OK;
   }
 
   private static void list(BackupService backups, Terminal terminal) {

@@ -21,6 +21,7 @@ import dev.hookline.maintenance.recovery.MissingSpan;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
+import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.DerivedTableService;
 import java.io.Console;
 import java.time.Duration;
@@ -38,9 +39,10 @@ import picocli.CommandLine.Option;
       "",
       "A recovery does not delete events, and the gateway can keep accepting deliveries"
           + " while it runs. If it is interrupted, run it again.",
-      "The fields of --json: backup, removed_duplicates, missing_from, missing_until, audit{}.",
-      "Exit code 0: recovered; 1: the final audit failed; 2: the recovery is incomplete,"
-          + " for example because a typed table is missing rows."
+      "The fields of --json: backup, removed_duplicates, missing_from, missing_until,"
+          + " accepted_loss, audit{}.",
+      "Exit code 0: recovered; 1: stored rows are still missing, or the final audit failed;"
+          + " 2: the recovery is incomplete, for example because a typed table is missing rows."
     })
 public final class RecoverCommand extends JsonCommand {
 
@@ -53,6 +55,13 @@ public final class RecoverCommand extends JsonCommand {
       paramLabel = "NAME",
       description = "Restore this backup first: a name from 'hookline backup list', or 'latest'.")
   private @Nullable String backupName;
+
+  @Option(
+      names = "--accept-loss",
+      description =
+          "Accept the loss of the stored rows that this recovery cannot bring back, so that the"
+              + " status passes and old backups are removed again.")
+  private boolean acceptsLoss;
 
   @Option(
       names = "--yes",
@@ -109,7 +118,7 @@ public final class RecoverCommand extends JsonCommand {
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
                   progress::setStep)
-              .run(restore, terminal::print, audit::printEvents);
+              .run(restore, acceptsLoss, terminal::print, audit::printEvents);
       new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
       hasAllTables = installation.applyDerivedTables(terminal::log);
     } catch (HooklineException e) {
@@ -117,7 +126,7 @@ public final class RecoverCommand extends JsonCommand {
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
           e);
     }
-    audit.print(result.audit());
+    audit.print(result.audit(), result.losses());
     report(terminal, backup, result);
     return exitCode(result, hasAllTables);
   }
@@ -136,7 +145,7 @@ public final class RecoverCommand extends JsonCommand {
           "the recovery is incomplete: the file of a table has an error; correct it, and run 'hookline migrate'");
     }
     // A new topic has no record to compare.
-    return result.audit().verdict() == AuditReport.Verdict.FAILED
+    return result.losses().isOpen() || result.audit().verdict() == AuditReport.Verdict.FAILED
         ? ExitCode.CHECK_FAILED
         : ExitCode.OK;
   }
@@ -148,7 +157,8 @@ public final class RecoverCommand extends JsonCommand {
             + backup
                 .map(restoredBackup -> "restores the backup " + restoredBackup.name() + ", ")
                 .orElse("")
-            + "discards the job's state, and reads Kafka again. Numbers are incomplete meanwhile.");
+            + "discards the job's state, and reads Kafka again. Numbers are incomplete meanwhile."
+            + (acceptsLoss ? " What is still missing afterwards is accepted as lost." : ""));
     Console console = System.console();
     if (!yes && console != null && !"y".equalsIgnoreCase(console.readLine("Continue? [y/N] "))) {
       throw HooklineException.error("cancelled");
@@ -195,7 +205,14 @@ public final class RecoverCommand extends JsonCommand {
           "Kafka's log was truncated: partition %d lost its records from offset %d on."
               .formatted(truncation.partition(), truncation.offset()));
     }
-    terminal.print(result.missing().map(RecoverCommand::describe).orElse(NO_GAP));
+    result.missing().map(RecoverCommand::describe).ifPresent(terminal::print);
+    if (result.losses().isOpen()) {
+      terminal.print("Not repaired: " + describe(result.losses(), backup));
+    } else if (result.accepted().isOpen()) {
+      terminal.print("Accepted as lost: " + result.accepted().summary());
+    } else if (result.missing().isEmpty()) {
+      terminal.print(NO_GAP);
+    }
     if (!result.truncations().isEmpty()) {
       terminal.print(
           "Before the redelivery, empty Redis, or restart the gateways if they have no Redis."
@@ -214,8 +231,20 @@ public final class RecoverCommand extends JsonCommand {
     object.put("removed_duplicates", result.removedDuplicates());
     object.put("missing_from", result.missing().map(span -> span.from().toString()).orElse(null));
     object.put("missing_until", result.missing().map(span -> span.until().toString()).orElse(null));
+    object.put("accepted_loss", result.accepted().events());
     object.set("audit", result.audit().toJson());
     terminal.result(object);
+  }
+
+  /** Does not recommend the repair that has just failed. */
+  private static String describe(StoredLosses losses, Optional<Backup> restored) {
+    String untried = losses.lastIntactBackup();
+    if (!untried.isEmpty() && !restored.map(Backup::name).orElse("").equals(untried)) {
+      return losses.message();
+    }
+    return losses.summary()
+        + " Try --backup with another name from 'hookline backup list', have the events"
+        + " redelivered, or run 'hookline recover --accept-loss'.";
   }
 
   private static String describe(MissingSpan span) {

@@ -6,6 +6,7 @@ import dev.hookline.audit.AuditCheck;
 import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.status.StoredLosses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class AuditPrinterTest {
         .isEqualTo("event audit passed: every accepted event is counted exactly once");
 
     lines.clear();
-    printer.print(report(true, 0, 0, 0));
+    printer.print(report(true, 0, 0, 0), StoredLosses.NONE);
     assertThat(lines)
         .map(line -> line.strip().replaceAll(" +", " "))
         .containsExactly(
@@ -64,7 +65,7 @@ class AuditPrinterTest {
 
   private static List<String> print(AuditReport report) {
     List<String> lines = new ArrayList<>();
-    new AuditPrinter(lines::add).print(report);
+    new AuditPrinter(lines::add).print(report, StoredLosses.NONE);
     return lines;
   }
 

@@ -71,7 +71,22 @@ public final class AuditComparison implements AutoCloseable {
       long duplicates,
       long payloadMismatch,
       long physicalDuplicates,
-      long expired) {}
+      long expired) {
+
+    Findings withLost(long events) {
+      return new Findings(
+          accepted,
+          rejected,
+          late,
+          rows,
+          events,
+          invented,
+          duplicates,
+          payloadMismatch,
+          physicalDuplicates,
+          expired);
+    }
+  }
 
   /** What is known about one offset. */
   private static final class OffsetState {

@@ -3,6 +3,7 @@ package dev.hookline.audit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.status.StoredLosses;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,21 @@ public record AuditReport(
         objects,
         Optional.of(result),
         all);
+  }
+
+  /**
+   * Returns this report with the vanished events as {@code lost}. The comparison with Kafka may
+   * have found the same events, so the higher number counts.
+   */
+  public AuditReport withLosses(StoredLosses losses) {
+    if (losses.events() == 0) {
+      return this;
+    }
+    AuditComparison.Findings all = findings.withLost(Math.max(findings.lost(), losses.events()));
+    List<Example> explained = new ArrayList<>(examples);
+    explained.add(0, new Example("lost", losses.summary()));
+    return new AuditReport(
+        settled, since, offsets, coverage, all, aggregates, views, objects, application, explained);
   }
 
   /** The result of the audit. */

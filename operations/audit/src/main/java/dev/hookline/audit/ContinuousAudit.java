@@ -10,6 +10,7 @@ import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.EndMarkers;
+import dev.hookline.status.StoredLosses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -132,6 +133,7 @@ public final class ContinuousAudit implements AutoCloseable {
     if (!due) {
       return Optional.empty();
     }
+    StoredLosses losses = new LossDetector(clickHouse).check();
     OffsetRanges all = markEnds(startedAt, committed);
     committed = awaitCommit(all);
     position = rewindIfTruncated(position, all);
@@ -147,7 +149,7 @@ public final class ContinuousAudit implements AutoCloseable {
         new IncrementalAudit(connections, check, sleeper)
             .run(log, offsets, coverage, history.passed());
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
-    return store(report);
+    return store(report.withLosses(losses));
   }
 
   /**

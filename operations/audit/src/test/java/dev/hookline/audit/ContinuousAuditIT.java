@@ -126,6 +126,18 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
+  void anOldEventThatVanishesFailsTheNextAuditAlthoughKafkaLacksIt() throws Exception {
+    run(
+        "INSERT INTO normalized_events (event_id, payload_time, event_time, topic_id) VALUES ('old', '2019-01-01', '2019-01-01', 'earlier')");
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      run("ALTER TABLE normalized_events DROP PARTITION 201901");
+
+      assertThat(audit.poll().orElseThrow().findings().lost()).isOne();
+    }
+  }
+
+  @Test
   void findsALogThatWasTruncatedAndHasGrownPastTheAuditedOffsets() throws Exception {
     try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
@@ -301,6 +313,7 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   private long rowsRead() throws Exception {
+    new LossDetector(writer()).checkAll(); // The daily comparison is not due.
     run("TRUNCATE TABLE audits");
     EmbeddedClickHouse server = STACK.clickHouse();
     try (RowCountingProxy proxy = new RowCountingProxy(server.httpUrl())) {

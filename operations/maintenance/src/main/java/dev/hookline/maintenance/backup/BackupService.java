@@ -2,6 +2,8 @@ package dev.hookline.maintenance.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
@@ -9,6 +11,7 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.status.StoredLosses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +40,9 @@ public final class BackupService {
 
   /** The table with the names of the backups whose rows the database has. */
   static final String STARTED = "started_backups";
+
+  /** A database of 0.5.0, which is backed up before its upgrade, lacks this table. */
+  private static final String INTACT = "intact_backups";
 
   private static final Pattern MARKER =
       Pattern.compile("/(%1$s)/(%1$s)/\\.(backup|lock|unsynced)$".formatted(Backup.NAME_PATTERN));
@@ -170,7 +176,8 @@ public final class BackupService {
 
   /**
    * Removes the chains before the newest {@code keep} complete chains, and returns their names.
-   * Does nothing if the backups are not in a folder on this machine, or after a failed check.
+   * Does nothing if the backups are not in a folder on this machine, after a failed check, or if
+   * data is missing or was missing during the new backup.
    *
    * <p>A chain with a backup that the database lacks may be the only copy of lost data. Such a
    * chain is neither counted nor removed. Neither is a chain with a backup that {@link
@@ -180,7 +187,11 @@ public final class BackupService {
    */
   public List<String> removeOldChains(Backup created) {
     ChainFolder folder = new ChainFolder(Path.of(location()));
-    if (keep == 0 || warning(created).isPresent() || !folder.contains(created)) {
+    if (keep == 0
+        || warning(created).isPresent()
+        || !folder.contains(created)
+        || !isIntact(created)
+        || missingData().isPresent()) {
       return List.of();
     }
     List<Backup> complete = list();
@@ -219,12 +230,43 @@ public final class BackupService {
     }
     String name = nextName();
     Backup backup = chooseChain(name, newest, tables);
+    // A repair during the backup comes too late for it, so the check runs before and after.
+    boolean wasIntact = tables.contains(MergeTreeTable.quote(INTACT)) && missingData().isEmpty();
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
     String sql =
         "BACKUP TABLE %s TO %s, id = %s"
             .formatted(String.join(", TABLE ", tables), location.clause(backup), Literals.of(id));
     new ChainFolder(Path.of(location())).writeDurably(backup, () -> location.copy(sql));
+    if (wasIntact && missingData().isEmpty()) {
+      writer.insert(INTACT, "TSV", name.getBytes(UTF_8));
+    }
     return backup;
+  }
+
+  /**
+   * Looks for data that the database has lost, and that an older backup may still have. It does not
+   * rely on the last audit, because the loss may be newer.
+   *
+   * @return what is missing and how to repair it, or why that is unknown; empty if nothing is
+   */
+  public Optional<String> missingData() {
+    try {
+      StoredLosses losses = new LossDetector(writer).check();
+      return losses.isOpen() ? Optional.of(losses.message()) : Optional.empty();
+    } catch (ClickHouseException e) {
+      if (e.code() == ClickHouseException.UNKNOWN_TABLE
+          && !MergeTreeTable.all(writer).containsKey(INTACT)) {
+        return Optional.empty();
+      }
+      // A damaged part must not prevent the backup of all other parts.
+      return Optional.of("The search for vanished events failed: " + e.getMessage());
+    }
+  }
+
+  /** Returns whether it is known that no data was missing while this backup was made. */
+  private boolean isIntact(Backup backup) {
+    Sql sql = Sql.of("SELECT name FROM intact_backups WHERE name = {name:String}");
+    return !writer.strings(sql.bind("name", backup.name())).isEmpty();
   }
 
   /**
@@ -300,7 +342,11 @@ public final class BackupService {
    * @param progress receives each step, such as {@code restoring commits}
    */
   public RestoreResult restore(Backup backup, Consumer<String> progress) {
-    return new Restore(writer, location, backup).run(progress);
+    RestoreResult result = new Restore(writer, location, backup).run(progress);
+    if (isIntact(backup)) {
+      new DetachedParts(writer).resolve(DetachedParts.TABLES);
+    }
+    return result;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.recovery;
 
+import dev.hookline.audit.DetachedParts;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -87,6 +88,7 @@ final class EventTableRepair {
   void recount() {
     refill("events_by_hour", EVENTS_BY_HOUR);
     refill("employee_metrics_hourly", PersonHours.recount("true"));
+    new DetachedParts(writer).resolve(DetachedParts.HOURLY_TABLES);
   }
 
   private void refill(String table, String insert) {

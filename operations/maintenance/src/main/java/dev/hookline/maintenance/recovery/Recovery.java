@@ -3,6 +3,8 @@ package dev.hookline.maintenance.recovery;
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -18,6 +20,7 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.status.RecoveryState;
+import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTables;
 import java.time.Duration;
@@ -39,7 +42,7 @@ import java.util.function.Consumer;
  *       from the events.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
- *   <li>It rebuilds the objects, and runs a full audit.
+ *   <li>It rebuilds the objects, looks for events that are still missing, and runs a full audit.
  *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
  * </ol>
  *
@@ -71,23 +74,36 @@ public record Recovery(
     writer = writer.withTimeout(STATEMENT_TIMEOUT);
   }
 
+  /** Runs all steps, and accepts no loss. */
+  public RecoveryResult run(
+      Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
+      throws InterruptedException {
+    return run(restore, /* acceptsLoss= */ false, milestones, beforeCheck);
+  }
+
   /**
    * Runs all steps.
    *
    * @param restore runs while the job is stopped; it restores a backup, or does nothing
+   * @param acceptsLoss whether to accept the loss of what neither the backup nor Kafka has
    * @param milestones receives a sentence when events flow again, and one when only the audit
    *     remains
    * @param beforeCheck see {@link Audit#run(Consumer)}
    * @throws HooklineException if a step fails or times out; the job may then be stopped
    */
   public RecoveryResult run(
-      Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
+      Runnable restore,
+      boolean acceptsLoss,
+      Consumer<String> milestones,
+      Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
     RecoveryState.UNFINISHED.store(writer);
     // The worker's retention must know all erasures before old payloads come back.
     erasures.synchronize();
+    DetachedParts detachedParts = new DetachedParts(writer);
+    detachedParts.check();
     restore.run();
     progress.accept("looking for a truncation of Kafka's log");
     List<Truncation> truncations;
@@ -121,6 +137,9 @@ public record Recovery(
             writer,
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM, progress),
             step -> progress.accept("rebuild: " + step));
+    if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
+      detachedParts.resolve(DetachedParts.OBJECT_TABLES);
+    }
     // The worker does not find restored events, because they keep their block numbers.
     progress.accept("filling the typed tables");
     List<String> unfilledTables =
@@ -128,13 +147,24 @@ public record Recovery(
     // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
     // fail.
     erasures.sweep(progress);
+    progress.accept("looking for vanished events");
+    StoredLosses accepted = acceptsLoss ? acceptLosses() : StoredLosses.NONE;
+    StoredLosses losses = new LossDetector(writer).checkAll();
     milestones.accept(
-        "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
-    AuditReport audit = audit(beforeCheck);
+        losses.isOpen()
+            ? "The recovery could not bring everything back. The audit follows."
+            : "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
+    AuditReport audit = audit(losses, beforeCheck);
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);
     RecoveryState.RECOVERED.store(writer);
-    return new RecoveryResult(duplicates, truncations, missing, rebuild, unfilledTables, audit);
+    return new RecoveryResult(
+        duplicates, truncations, missing, rebuild, unfilledTables, accepted, losses, audit);
+  }
+
+  /** Gives up what is still missing after all repairs. */
+  private StoredLosses acceptLosses() {
+    return new LossDetector(writer).accept();
   }
 
   private static Instant now() {
@@ -164,12 +194,16 @@ public record Recovery(
         : "waiting for the job to run: " + running.reason();
   }
 
-  private AuditReport audit(Consumer<AuditReport> beforeCheck) throws InterruptedException {
+  private AuditReport audit(StoredLosses losses, Consumer<AuditReport> beforeCheck)
+      throws InterruptedException {
     Consumer<String> steps = step -> progress.accept("audit: " + step);
     // The server ends a query of the auditor after 10 minutes.
     Connections asWriter = connections.with(writer);
     Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
-    AuditReport report = new Audit(asWriter, Optional.empty(), wait, steps).run(beforeCheck);
+    AuditReport report =
+        new Audit(asWriter, Optional.empty(), wait, steps)
+            .run(events -> beforeCheck.accept(events.withLosses(losses)))
+            .withLosses(losses);
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);
     return report;
   }

@@ -2,6 +2,7 @@ package dev.hookline.maintenance.recovery;
 
 import dev.hookline.audit.AuditReport;
 import dev.hookline.maintenance.rebuild.RebuildResult;
+import dev.hookline.status.StoredLosses;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,8 @@ import java.util.Optional;
  * @param truncations those that this recovery or a recent one has found
  * @param missing the span in which accepted events may be missing; empty if no gap was found
  * @param unfilledTables a message for each typed table that still lacks rows
+ * @param accepted the losses that this recovery has accepted
+ * @param losses the losses that remain
  * @param audit the full audit at the end
  */
 public record RecoveryResult(
@@ -20,4 +23,6 @@ public record RecoveryResult(
     Optional<MissingSpan> missing,
     RebuildResult rebuild,
     List<String> unfilledTables,
+    StoredLosses accepted,
+    StoredLosses losses,
     AuditReport audit) {}

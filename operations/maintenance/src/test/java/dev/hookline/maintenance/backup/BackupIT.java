@@ -74,6 +74,7 @@ class BackupIT {
     folder = Path.of(server.backupLocation(), test.getTestMethod().orElseThrow().getName());
     backups = backups(Map.of("to", folder.toString()));
     deleteEvents();
+    run("TRUNCATE TABLE intact_backups");
   }
 
   @Test
@@ -294,11 +295,65 @@ class BackupIT {
     Backup beforeDetach = backups.find(BackupService.LATEST);
     Backup withoutPart = backups.createIfDue(Duration.ZERO).orElseThrow();
     assertThat(backups.warning(withoutPart)).isEmpty();
-    assertThat(keeping(1).removeOldChains(withoutPart)).containsExactly(older.name());
+    assertThat(keeping(1).removeOldChains(withoutPart)).isEmpty();
 
     deleteEvents();
     backups.restore(beforeDetach, step -> {});
     assertThat(run("SELECT uniqExact(payload) FROM normalized_events")).isEqualTo("110");
+    assertThat(keeping(1).removeOldChains(scheduled(true)))
+        .contains(older.name())
+        .doesNotContain(good.name());
+  }
+
+  @Test
+  void aLossThatNoAuditHasSeenKeepsTheLastGoodBackupAndNamesIt() {
+    insertEvents(0, 100);
+    Backup good = scheduled(true);
+    run("ALTER TABLE normalized_events DROP PARTITION 202001");
+
+    Backup lacking = scheduled(true);
+    assertThat(keeping(1).removeOldChains(lacking)).isEmpty();
+    backups.restore(lacking, step -> {});
+    assertThat(backups.missingData().orElseThrow())
+        .contains("100 stored events", "recover --backup " + good.name());
+
+    backups.restore(good, step -> {});
+    assertThat(backups.missingData()).isEmpty();
+    assertThat(keeping(1).removeOldChains(lacking)).as("it still lacks the events").isEmpty();
+    assertThat(keeping(1).removeOldChains(scheduled(true))).contains(good.name());
+  }
+
+  @Test
+  void aBrokenPartIsALossUnlessTheSourcesOfItsMergeRemain() throws IOException {
+    run("INSERT INTO rejected_events (kafka_offset) VALUES (1)");
+    insertEvents(0, 100);
+    insertEvents(100, 10);
+    insertEvents(110, 10);
+    Backup good = backups.create(true);
+    run("OPTIMIZE TABLE normalized_events PARTITION 202002 FINAL");
+    run("OPTIMIZE TABLE events_by_hour FINAL");
+
+    breakParts(
+        "table = 'events_by_hour' OR (table = 'normalized_events' AND partition_id = '202002')");
+    assertThat(backups.missingData()).isEmpty();
+    assertThat(run("SELECT table_name FROM detached_part_checks")).isEqualTo("events_by_hour");
+
+    breakParts(
+        "table = 'rejected_events' OR (table = 'normalized_events' AND partition_id = '202001')");
+    assertThat(backups.missingData().orElseThrow())
+        .contains("100 stored events", "Rows of rejected_events");
+    backups.restore(good, step -> {});
+    assertThat(backups.missingData()).isEmpty();
+  }
+
+  private static void breakParts(String condition) throws IOException {
+    String paths =
+        run("SELECT path FROM system.parts WHERE active AND rows > 0 AND (" + condition + ")");
+    server.kill();
+    for (String path : paths.lines().toList()) {
+      Files.write(Path.of(path, "data.bin"), new byte[0]);
+    }
+    server.restart();
   }
 
   @Test
@@ -459,6 +514,7 @@ class BackupIT {
   private static void deleteEvents() {
     run("TRUNCATE TABLE normalized_events");
     run("TRUNCATE TABLE events_by_hour");
+    run("TRUNCATE TABLE event_keys");
   }
 
   private static String run(String sql) {

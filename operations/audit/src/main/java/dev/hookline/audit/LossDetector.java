@@ -1,0 +1,181 @@
+package dev.hookline.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.audit.EventKeys.Difference;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.status.StoredLosses;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds stored events that have vanished from ClickHouse, whatever their age, and stores the result
+ * for {@link StoredLosses}. It needs neither Kafka nor the job.
+ *
+ * <p>An insert adds equally many rows to {@code normalized_events} and to {@code event_keys}. So
+ * {@link #check} reads a partition only if the difference between the two row counts in {@code
+ * system.parts} has changed, and otherwise once a day. Only the comparison of the keys reports a
+ * loss, because a merge of duplicates changes the row counts too.
+ *
+ * <p>All state is in ClickHouse. Each method may be interrupted, repeated, or run in two processes.
+ */
+public final class LossDetector {
+
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(1);
+
+  /** The row counts also differ for a moment during each insert, so they are read again. */
+  private static final int MAX_REREADS = 2;
+
+  private static final Duration REREAD_DELAY = Duration.ofMillis(150);
+
+  /** The partition that was compared longest ago comes first. */
+  private static final String PARTITIONS =
+      """
+      SELECT month, parts.events AS event_rows, parts.keys AS key_rows, parts.deleted AS last_delete,
+          toBool(parts.events - parts.keys <> last.event_rows - last.key_rows OR parts.deleted <> last.last_delete
+              OR (last.lost > 0 AND parts.events <> last.event_rows)) AS has_changed,
+          toBool(abs(dateDiff('hour', last.checked_at, now())) >= 24) AS is_due,
+          greatest(now64(3), last.checked_at + toIntervalMillisecond(1)) AS read_at
+      FROM (
+          SELECT toUInt32(partition_id) AS month,
+              toInt64(sumIf(rows, table = 'normalized_events')) AS events,
+              toInt64(sumIf(rows, table = 'event_keys')) AS keys,
+              toInt64(maxIf(data_version, has_lightweight_delete)) AS deleted
+          FROM system.parts
+          WHERE database = currentDatabase() AND table IN ('normalized_events', 'event_keys') AND active
+              AND rows > 0 AND match(partition_id, '^[0-9]+$')
+          GROUP BY month) AS parts
+      FULL JOIN (SELECT * FROM loss_checks FINAL) AS last USING (month)
+      ORDER BY last.checked_at, month SETTINGS join_use_nulls = 0""";
+
+  private record Partition(
+      long month,
+      long eventRows,
+      long keyRows,
+      long lastDelete,
+      boolean hasChanged,
+      boolean isDue,
+      Instant readAt) {}
+
+  private final ClickHouseClient clickHouse;
+  private final EventKeys keys;
+  private final DetachedParts detachedParts;
+
+  /** Creates a detector. All methods but {@link #findReadOnly} need the writer's client. */
+  public LossDetector(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse.withTimeout(STATEMENT_TIMEOUT);
+    this.keys = new EventKeys(this.clickHouse);
+    this.detachedParts = new DetachedParts(clickHouse);
+  }
+
+  /** Compares the partitions that may have lost rows, and at most one that is due after a day. */
+  public StoredLosses check() {
+    List<Partition> partitions = partitions();
+    Set<Long> months = months(partitions, Partition::hasChanged);
+    for (int reread = 0; reread < MAX_REREADS && !months.isEmpty(); reread++) {
+      Sleeper.SYSTEM.sleepOrFail(REREAD_DELAY);
+      months.retainAll(months(partitions(), Partition::hasChanged));
+    }
+    partitions.stream().filter(Partition::isDue).limit(1).forEach(due -> months.add(due.month()));
+    return checkMonths(months);
+  }
+
+  /** Compares all partitions, which reads the id of every event. */
+  public StoredLosses checkAll() {
+    return checkMonths(allMonths());
+  }
+
+  /** Like {@link #checkAll}, for the auditor. It stores nothing, and looks for no detached part. */
+  public StoredLosses findReadOnly() {
+    StoredLosses stored = StoredLosses.read(clickHouse);
+    List<Difference> losses =
+        keys.compare(allMonths()).stream().filter(found -> found.lost() > 0).toList();
+    return new StoredLosses(
+        losses.stream().mapToLong(Difference::lost).sum(),
+        losses.stream().map(found -> Long.toString(found.month())).toList(),
+        stored.acceptedPartitions(),
+        stored.tables(),
+        stored.lastIntactBackup());
+  }
+
+  /**
+   * Accepts all open losses, and returns them. A further loss is reported again. The hourly tables
+   * still count the lost events until a recovery has recomputed them.
+   */
+  public StoredLosses accept() {
+    StoredLosses open = checkAll();
+    List<Long> months = open.partitions().stream().map(Long::valueOf).toList();
+    if (!months.isEmpty()) {
+      keys.acceptLost(months);
+      compareAndStore(Set.copyOf(months));
+    }
+    detachedParts.resolve(open.tables());
+    return open;
+  }
+
+  private StoredLosses checkMonths(Set<Long> months) {
+    detachedParts.check();
+    Set<Long> withUnrecorded = compareAndStore(months);
+    if (!withUnrecorded.isEmpty()) {
+      keys.recordStored(withUnrecorded);
+      compareAndStore(withUnrecorded);
+    }
+    return StoredLosses.read(clickHouse);
+  }
+
+  /** Returns the months that have unrecorded events. */
+  private Set<Long> compareAndStore(Set<Long> months) {
+    if (months.isEmpty()) {
+      return Set.of();
+    }
+    // The row counts come first, so that a loss during the comparison shows as a change.
+    List<Partition> partitions =
+        partitions().stream().filter(partition -> months.contains(partition.month())).toList();
+    Map<Long, Difference> differences = new HashMap<>();
+    keys.compare(months).forEach(found -> differences.put(found.month(), found));
+    Set<Long> withUnrecorded = new HashSet<>();
+    StringBuilder rows = new StringBuilder();
+    for (Partition partition : partitions) {
+      long month = partition.month();
+      Difference found = differences.getOrDefault(month, new Difference(month, 0, 0, 0));
+      if (found.unrecorded() > 0) {
+        withUnrecorded.add(month);
+      }
+      rows.append(
+          "(%s, %s, %s, %s, %s, %s, fromUnixTimestamp64Milli(%s))"
+              .formatted(
+                  month,
+                  found.lost(),
+                  found.accepted(),
+                  partition.eventRows(),
+                  partition.keyRows(),
+                  partition.lastDelete(),
+                  partition.readAt().toEpochMilli()));
+    }
+    clickHouse.insert(
+        "loss_checks (month, lost, accepted, event_rows, key_rows, last_delete, checked_at)",
+        "Values",
+        rows.toString().getBytes(UTF_8));
+    return withUnrecorded;
+  }
+
+  private List<Partition> partitions() {
+    return clickHouse.list(Sql.of(PARTITIONS), Partition.class);
+  }
+
+  private Set<Long> allMonths() {
+    return months(partitions(), partition -> true);
+  }
+
+  private static Set<Long> months(List<Partition> partitions, Predicate<Partition> filter) {
+    return new HashSet<>(partitions.stream().filter(filter).map(Partition::month).toList());
+  }
+}

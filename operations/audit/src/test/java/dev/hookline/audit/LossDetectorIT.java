@@ -1,0 +1,140 @@
+package dev.hookline.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.status.StoredLosses;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LossDetectorIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private MigratedDatabase database;
+  private ClickHouseClient writer;
+  private LossDetector detector;
+
+  @BeforeEach
+  void storeTenEvents() {
+    database = MigratedDatabase.empty(STACK.clickHouse());
+    writer = database.writer();
+    detector = new LossDetector(writer);
+    store(0, 10);
+    assertThat(detector.check()).isEqualTo(StoredLosses.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10, ALTER TABLE normalized_events DROP PARTITION 202405",
+    "10, ALTER TABLE normalized_events DETACH PARTITION 202405",
+    "10, TRUNCATE TABLE normalized_events",
+    "3, ALTER TABLE normalized_events DELETE WHERE kafka_offset < 3 SETTINGS mutations_sync = 2",
+    "3, DELETE FROM normalized_events WHERE kafka_offset < 3"
+  })
+  void aLossIsOpenUntilTheSameEventsAreBack(int lost, String statement) {
+    run(statement);
+    store(100, lost);
+
+    assertThat(detector.findReadOnly().events()).isEqualTo(lost);
+    assertThat(detector.check().events()).isEqualTo(lost);
+    assertThat(StoredLosses.read(database.analyst()).partitions()).containsExactly("202405");
+
+    store(0, lost);
+    assertThat(detector.check()).isEqualTo(StoredLosses.NONE);
+  }
+
+  @Test
+  void mergedDuplicatesAndRewrittenRowsAreNoLoss() {
+    store(0, 5);
+    run("OPTIMIZE TABLE normalized_events FINAL");
+    run(
+        "ALTER TABLE normalized_events UPDATE payload = NULL, actor_login = 'erased' WHERE true SETTINGS mutations_sync = 2");
+
+    assertThat(detector.check()).isEqualTo(StoredLosses.NONE);
+  }
+
+  @Test
+  void runningInsertsAreNoLoss() {
+    CompletableFuture<Void> inserts =
+        CompletableFuture.runAsync(() -> IntStream.range(10, 60).forEach(id -> store(id, 1)));
+    while (!inserts.isDone()) {
+      assertThat(detector.checkAll()).isEqualTo(StoredLosses.NONE);
+    }
+    inserts.join();
+  }
+
+  @Test
+  void anAcceptanceCoversNoLaterLossEvenOfTheSameEvent() {
+    run("DELETE FROM normalized_events WHERE kafka_offset < 3");
+    assertThat(detector.accept().events()).isEqualTo(3);
+    assertThat(StoredLosses.read(writer).isOpen()).isFalse();
+    assertThat(detector.checkAll().acceptedPartitions()).containsExactly("202405");
+
+    store(0, 1);
+    run("DELETE FROM normalized_events WHERE kafka_offset IN (0, 9)");
+    assertThat(detector.check().events()).isEqualTo(2);
+  }
+
+  @Test
+  void eventsWithoutAKeyAreRecorded() {
+    run("TRUNCATE TABLE event_keys"); // as after the restore of a backup of 0.5.0
+    assertThat(detector.check()).isEqualTo(StoredLosses.NONE);
+
+    run("TRUNCATE TABLE normalized_events");
+    assertThat(detector.check().events()).isEqualTo(10);
+  }
+
+  @Test
+  void aPartitionThatOnlyGrowsIsComparedOnceADay() {
+    String lastCheck = "SELECT max(checked_at) FROM loss_checks";
+    String before = writer.text(lastCheck, "TSV");
+    store(10, 10);
+    run("OPTIMIZE TABLE normalized_events FINAL");
+    detector.check();
+    assertThat(writer.text(lastCheck, "TSV")).isEqualTo(before);
+
+    // The row counts of this check hide the loss.
+    run("TRUNCATE TABLE normalized_events");
+    run("TRUNCATE TABLE loss_checks");
+    run(
+        "INSERT INTO loss_checks (month, key_rows, checked_at) SELECT 202405, 20, now() - INTERVAL 1 DAY");
+    assertThat(detector.check().events()).isEqualTo(20);
+  }
+
+  @Test
+  void aDetachedPartOfAnotherTableIsOpenUntilItIsResolved() {
+    run("ALTER TABLE events_by_hour DETACH PARTITION ALL");
+    try {
+      assertThat(detector.check().tables()).containsExactly("events_by_hour");
+      detector.accept();
+      assertThat(detector.check()).isEqualTo(StoredLosses.NONE);
+    } finally {
+      run(
+          "ALTER TABLE events_by_hour DROP DETACHED PARTITION ID 'all' SETTINGS allow_drop_detached = 1");
+    }
+  }
+
+  private void store(int first, int count) {
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_id, kafka_offset, payload_time, payload, ingest_block)
+        SELECT 'acme', 'github', toString(number), number, '2024-05-15', '{}', (SELECT generateUUIDv7())
+        FROM numbers(%d, %d)"""
+            .formatted(first, count));
+  }
+
+  private void run(String statement) {
+    writer.execute(Sql.of(statement));
+  }
+}

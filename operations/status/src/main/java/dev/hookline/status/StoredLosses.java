@@ -1,0 +1,96 @@
+package dev.hookline.status;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The stored rows that have vanished from ClickHouse, as the audit last found them. A loss is open
+ * until it is repaired or accepted.
+ *
+ * @param events the number of events whose loss is open
+ * @param partitions the ids of their partitions of {@code normalized_events}, in ascending order
+ * @param acceptedPartitions the ids of the partitions that lack events whose loss was accepted
+ * @param tables the other tables that have an open loss, because a part was detached
+ * @param lastIntactBackup the newest backup during which no loss was open; empty if none is known
+ */
+public record StoredLosses(
+    long events,
+    List<String> partitions,
+    List<String> acceptedPartitions,
+    List<String> tables,
+    String lastIntactBackup) {
+
+  /** Nothing has vanished. */
+  public static final StoredLosses NONE = new StoredLosses(0, List.of(), List.of(), List.of(), "");
+
+  private static final int MAX_LISTED = 5;
+
+  private static final String LOSSES =
+      """
+      SELECT sum(lost) AS events,
+          arraySort(groupArrayIf(toString(month), lost > 0)) AS partitions,
+          arraySort(groupArrayIf(toString(month), accepted > 0)) AS accepted_partitions,
+          (SELECT arraySort(groupUniqArrayIf(table_name, NOT resolved)) FROM detached_part_checks FINAL) AS tables,
+          (SELECT max(name) FROM intact_backups) AS last_intact_backup
+      FROM loss_checks FINAL""";
+
+  /** Reads the losses with one query of three small tables. The analyst's client is enough. */
+  public static StoredLosses read(ClickHouseClient clickHouse) {
+    try {
+      return clickHouse.one(Sql.of(LOSSES), StoredLosses.class);
+    } catch (ClickHouseException e) {
+      if (e.code() == ClickHouseException.UNKNOWN_TABLE) {
+        return NONE; // The stack still runs an earlier release.
+      }
+      throw e;
+    }
+  }
+
+  /** Returns whether any loss is neither repaired nor accepted. */
+  public boolean isOpen() {
+    return events > 0 || !tables.isEmpty();
+  }
+
+  /** Says what the open losses are, and how to repair or accept them. */
+  public String message() {
+    return summary() + " " + repair();
+  }
+
+  /** Says what the open losses are, in whole sentences. */
+  public String summary() {
+    List<String> sentences = new ArrayList<>();
+    if (events > 0) {
+      sentences.add(
+          "%d stored %s vanished from ClickHouse (%s %s of normalized_events)."
+              .formatted(
+                  events,
+                  events == 1 ? "event has" : "events have",
+                  partitions.size() == 1 ? "partition" : "partitions",
+                  list(partitions)));
+    }
+    if (!tables.isEmpty()) {
+      sentences.add("Rows of %s are missing, because a part was detached.".formatted(list(tables)));
+    }
+    return String.join(" ", sentences);
+  }
+
+  private String repair() {
+    String command =
+        lastIntactBackup.isEmpty()
+            ? "Run 'hookline recover', which reads Kafka again, and add '--backup NAME' if"
+                + " 'hookline backup list' shows a backup from before the loss."
+            : "Run 'hookline recover --backup %s', which restores the last backup from before the loss and reads Kafka again."
+                .formatted(lastIntactBackup);
+    return command + " If no copy is left, run 'hookline recover --accept-loss'.";
+  }
+
+  private static String list(List<String> names) {
+    return names.size() <= MAX_LISTED
+        ? String.join(", ", names)
+        : "%s and %d more"
+            .formatted(String.join(", ", names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED);
+  }
+}
