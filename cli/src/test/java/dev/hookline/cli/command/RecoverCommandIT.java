@@ -13,6 +13,18 @@ import org.junit.jupiter.api.Test;
 class RecoverCommandIT extends ImportingInstallation {
 
   @Test
+  void aRecoveryFailsWhileAVanishedEventIsMissing() throws Exception {
+    run("INSERT INTO normalized_events (event_id, payload_time) VALUES ('old', '2019-01-01')");
+    run("ALTER TABLE normalized_events DROP PARTITION 201901");
+
+    RecoveryResult result = recover(() -> {}, step -> {});
+
+    assertThat(result.audit().failedFields()).containsExactly("lost");
+    assertThat(RecoverCommand.exitCode(result, /* hasAllTables= */ true))
+        .isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
   void aRecoveryIsIncompleteWhileATypedTableLacksRows() throws Exception {
     Files.writeString(
         Files.createDirectory(home.resolve("tables")).resolve("actions.yaml"),

@@ -22,7 +22,19 @@ public final class AuditLog {
    * @return an error message, or empty on success
    */
   public static Optional<String> add(Optional<ClickHouseClient> writer, AuditReport report) {
+    return add(writer, report, report.passed());
+  }
 
+  /**
+   * Stores the final audit of a recovery. It clears earlier failures even if Kafka is empty,
+   * because no other audit could until the next event arrives.
+   */
+  public static Optional<String> addAfterRecovery(ClickHouseClient writer, AuditReport report) {
+    return add(Optional.of(writer), report, report.verdict() != AuditReport.Verdict.FAILED);
+  }
+
+  private static Optional<String> add(
+      Optional<ClickHouseClient> writer, AuditReport report, boolean isOk) {
     if (writer.isEmpty()) {
       return Optional.of(notStored("the installation file has no clickhouse.writerPassword"));
     }
@@ -30,7 +42,7 @@ public final class AuditLog {
     String json = row.toString();
     row.remove(NOT_COLUMNS);
 
-    row.put("ok", report.passed());
+    row.put("ok", isOk);
     row.put("report", json);
     AuditReport.Coverage coverage = report.coverage();
     row.put("started_at", text(coverage.startedAt()));

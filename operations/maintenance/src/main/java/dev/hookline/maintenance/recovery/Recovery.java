@@ -204,7 +204,7 @@ public record Recovery(
         new Audit(asWriter, Optional.empty(), wait, steps)
             .run(events -> beforeCheck.accept(events.withLosses(losses)))
             .withLosses(losses);
-    AuditLog.add(Optional.of(writer), report).ifPresent(progress);
+    AuditLog.addAfterRecovery(writer, report).ifPresent(progress);
     return report;
   }
 }
