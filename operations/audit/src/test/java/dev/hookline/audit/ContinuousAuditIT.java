@@ -135,6 +135,8 @@ class ContinuousAuditIT extends AuditedLog {
 
       assertThat(audit.poll().orElseThrow().findings().lost()).isOne();
     }
+    assertThat(Completeness.of(status()).reason()).contains("201901", "--accept-loss");
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_LOST, 1.0);
   }
 
   @Test

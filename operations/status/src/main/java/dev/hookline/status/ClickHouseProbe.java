@@ -86,6 +86,7 @@ final class ClickHouseProbe {
       found.addAll(figures(clickHouse));
       RecoveryState.read(clickHouse).problem().map(Fault::new).ifPresent(found::add);
       found.addAll(AuditProbe.read(clickHouse));
+      found.addAll(LossProbe.read(clickHouse));
       ApplicationProgress.Snapshot progress = application.read(clickHouse);
       found.add(new Application(progress, progress.figures()));
       progress
