@@ -17,6 +17,7 @@ import dev.hookline.schema.Schema;
 import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
+import dev.hookline.tables.typed.TypedTextEraser;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

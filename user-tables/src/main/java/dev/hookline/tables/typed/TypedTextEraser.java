@@ -1,13 +1,11 @@
-package dev.hookline.maintenance.erasure;
+package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Placeholders;
-import dev.hookline.tables.typed.TypedColumn;
-import dev.hookline.tables.typed.TypedTable;
-import dev.hookline.tables.typed.TypedTables;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -16,7 +14,7 @@ import java.util.stream.Collectors;
  * Like the payload, they can identify the person without the name, as a street address does.
  * Idempotent.
  */
-final class TypedTextEraser {
+public final class TypedTextEraser {
   /** The hashes of one mutation must fit into one bound value, which is at most 128 KiB. */
   private static final int MAX_HASHES = 3_000;
 
@@ -43,13 +41,13 @@ final class TypedTextEraser {
   private final ClickHouseClient writer;
   private final TypedTable table;
 
-  TypedTextEraser(ClickHouseClient writer, TypedTable table) {
+  public TypedTextEraser(ClickHouseClient writer, TypedTable table) {
     this.writer = writer;
     this.table = table;
   }
 
   /** Clears the rows whose payload an erasure has removed. */
-  void clearErased(String partition) {
+  public void clearErased(String partition) {
     clear(
         partition,
         Sql.of(HAS_ERASED_PAYLOAD)
@@ -58,7 +56,7 @@ final class TypedTextEraser {
   }
 
   /** Clears the rows that have a placeholder. Their payload may have expired before the erasure. */
-  void clearNamed(String partition) {
+  public void clearNamed(String partition) {
     String hasPlaceholder =
         "arrayExists(text -> match(ifNull(text, ''), {placeholder:String}), ${texts})";
     clear(partition, Sql.of(hasPlaceholder).bind("placeholder", Placeholders.ANY.pattern()));
@@ -94,7 +92,7 @@ final class TypedTextEraser {
     List<String> hashes = writer.strings(nextRows.bind("after", ""));
     while (!hashes.isEmpty()) {
       Replicas.mutate(
-          writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT),
+          writer.withTimeout(Duration.ofHours(1)),
           table.storedName(),
           mutation.bind("hashes", hashes));
       hashes = writer.strings(nextRows.bind("after", hashes.get(hashes.size() - 1)));
