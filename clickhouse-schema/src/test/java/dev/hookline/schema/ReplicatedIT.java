@@ -221,11 +221,12 @@ class ReplicatedIT {
   @Test
   void waitsForAnInsertThatIsRunning() {
     run("CREATE TABLE plain.slow (n UInt8) ENGINE = MergeTree ORDER BY n");
-    var insert = CompletableFuture.runAsync(() -> run("INSERT INTO plain.slow SELECT sleep(2)"));
+    var insert =
+        CompletableFuture.runAsync(() -> run("INSERT INTO `plain`.`slow` (n) SELECT sleep(2)"));
     String running = "SELECT 1 FROM system.processes WHERE query_kind = 'Insert'";
     await().atMost(Duration.ofMinutes(1)).until(() -> insert.isDone() || !run(running).isEmpty());
 
-    Replicas.awaitRunningInserts(in("plain"));
+    Replicas.awaitRunningInserts(in("plain"), List.of("slow"));
 
     assertThat(run("SELECT count() FROM plain.slow")).isEqualTo("1");
   }

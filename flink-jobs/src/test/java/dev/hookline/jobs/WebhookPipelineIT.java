@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.tables.derived.DerivedTableRefresher;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTableFiller;
 import dev.hookline.tables.typed.TypedTables;
@@ -146,7 +147,7 @@ class WebhookPipelineIT extends PipelineFixture {
     // Event c is in two blocks, because it was read again after the restore.
     awaitCountedByHour(5);
     assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
-    tables.own().refresh();
+    new DerivedTableRefresher(writer, line -> {}).refreshOrEmpty(Duration.ofMinutes(2));
     assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
         .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
     filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));

@@ -107,21 +107,6 @@ public final class DerivedTableService {
     }
   }
 
-  /** Refreshes each table as the writer, and empties a table whose refresh fails. */
-  public void refresh() {
-    for (Table table : tables()) {
-      String name = database + "." + table.name();
-      try {
-        execute("SYSTEM REFRESH VIEW " + name);
-        execute("SYSTEM WAIT VIEW " + name);
-      } catch (ClickHouseException e) {
-        execute("SYSTEM CANCEL VIEW " + name);
-        execute("TRUNCATE TABLE " + name);
-        report.accept("emptied " + name + ", because its refresh failed: " + reason(e));
-      }
-    }
-  }
-
   /**
    * Starts a refresh of each table whose last refresh is dated in the future. ClickHouse would
    * otherwise not refresh it until its clock has reached that time again. Runs as the writer.
@@ -140,15 +125,6 @@ public final class DerivedTableService {
         report.accept("refreshing " + table.name() + ", because ClickHouse's clock was set back");
       }
     }
-  }
-
-  /** Returns the full names of the tables whose query reads payloads. */
-  public List<String> readingPayloads() {
-    String names =
-        """
-        SELECT database || '.' || name FROM system.tables
-        WHERE database = {own:String} AND engine = 'MaterializedView' AND match(as_select, 'payloads?\\\\b') ORDER BY name""";
-    return client.strings(Sql.of(names).bind("own", database));
   }
 
   private void dropIfObsolete(Table table, Path folder, List<Path> entries) {

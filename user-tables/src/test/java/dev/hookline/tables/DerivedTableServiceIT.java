@@ -12,6 +12,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.status.StatusReader;
+import dev.hookline.tables.derived.DerivedTableRefresher;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileVisitOption;
@@ -289,7 +290,8 @@ class DerivedTableServiceIT {
 
   private static List<String> refresh() {
     List<String> lines = new ArrayList<>();
-    new DerivedTableService(as(Password.WRITER), lines::add).refresh();
+    new DerivedTableRefresher(as(Password.WRITER), lines::add)
+        .refreshOrEmpty(Duration.ofMinutes(2));
     return lines;
   }
 

@@ -2,6 +2,8 @@ package dev.hookline.worker;
 
 import dev.hookline.maintenance.erasure.ErasureService;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Repeats all erasures on new rows, because the job does not apply erasures. */
 final class ErasureTask implements PeriodicTask {
@@ -12,6 +14,8 @@ final class ErasureTask implements PeriodicTask {
    */
   static final Duration INTERVAL = Duration.ofMinutes(1);
 
+  private static final Logger LOG = LoggerFactory.getLogger(ErasureTask.class);
+
   private final ErasureService erasures;
 
   ErasureTask(ErasureService erasures) {
@@ -20,7 +24,11 @@ final class ErasureTask implements PeriodicTask {
 
   @Override
   public void runOnce() {
-    erasures.sweepNew(step -> {});
+    try {
+      erasures.sweepNew(step -> {});
+    } finally {
+      erasures.warnings().forEach(LOG::warn);
+    }
   }
 
   @Override

@@ -5,16 +5,13 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.erasure.ErasureService;
-import dev.hookline.tables.typed.EventPosition;
-import dev.hookline.tables.typed.TypedTables;
+import dev.hookline.tables.TableErasure;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * Deletes the payloads that were received before the retention. The same mutation sets {@code
@@ -26,6 +23,8 @@ final class PayloadRetentionTask implements PeriodicTask {
   /** Short, because a restore or a replay writes old payloads again. */
   static final Duration INTERVAL = Duration.ofMinutes(10);
 
+  private static final String EVENTS = "normalized_events";
+
   /** A damaged record has no time of receipt. The id of its block tells when it was stored. */
   private static final String REJECT_TIME =
       "if(toUnixTimestamp64Milli(received_at) = 0, UUIDv7ToDateTime(ingest_block, 'UTC'), received_at)";
@@ -33,11 +32,11 @@ final class PayloadRetentionTask implements PeriodicTask {
   private static final String FIND_EXPIRED =
       """
       SELECT 1 FROM {table:Identifier}
-      WHERE payload_expired = 0 AND %s < {cutoff:DateTime64(3, 'UTC')} LIMIT 1""";
+      WHERE payload_expired = 0 AND ${time} < {cutoff:DateTime64(3, 'UTC')} AND ${deletable} LIMIT 1""";
   private static final String DELETE_EXPIRED =
       """
-      ALTER TABLE {table:Identifier} UPDATE payload = %s, payload_expired = 1
-      WHERE payload_expired = 0 AND %s < {cutoff:DateTime64(3, 'UTC')} AND ${deletable}""";
+      ALTER TABLE {table:Identifier} UPDATE payload = ${null}, payload_expired = 1
+      WHERE payload_expired = 0 AND ${time} < {cutoff:DateTime64(3, 'UTC')} AND ${deletable}""";
   private static final String UNFINISHED_DELETIONS =
       """
       SELECT latest_fail_reason FROM system.mutations
@@ -66,26 +65,32 @@ final class PayloadRetentionTask implements PeriodicTask {
     Instant now = Collections.min(List.of(clock.instant(), serverTime));
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
     Instant cutoff = now.minus(retention).truncatedTo(ChronoUnit.DAYS);
-    expire("rejected_events", REJECT_TIME, cutoff, () -> Sql.of("true"));
-    expire("normalized_events", "received_at", cutoff, () -> prepareEvents(cutoff));
+    Sql all = Sql.of("true");
+    if (isDue("rejected_events", REJECT_TIME, cutoff, all)) {
+      writer.execute(statement(DELETE_EXPIRED, "rejected_events", REJECT_TIME, cutoff, all));
+    }
+    if (isDue(EVENTS, "received_at", cutoff, all)) {
+      expireEvents(cutoff);
+    }
   }
 
   /**
-   * Does what needs the expiring payloads: it gives the typed tables their rows, and applies the
-   * erasures, which a restore or a replay may have undone. Returns an SQL condition for the events
-   * that are ready, because more may arrive meanwhile.
+   * First does what needs the expiring payloads: it gives the users' tables their rows, and applies
+   * the erasures, which a restore or a replay may have undone.
    */
-  private Sql prepareEvents(Instant cutoff) {
+  private void expireEvents(Instant cutoff) {
     Sql expiring =
         Sql.of("payload_expired = 0 AND received_at < {cutoff:DateTime64(3, 'UTC')}")
             .bind("cutoff", cutoff);
-    EventPosition position = EventPosition.read(writer);
-    List<String> failures = TypedTables.fill(writer, position.lastBlocks().keySet(), expiring);
-    if (!failures.isEmpty()) {
-      throw HooklineException.error("no payload is deleted, because " + failures.get(0));
+    TableErasure.Expiry expiry = new TableErasure(writer, warning -> {}).prepareExpiry(expiring);
+    if (isDue(EVENTS, "received_at", cutoff, expiry.deletable())) {
+      erasures.sweepEvents(expiring);
+      writer.execute(statement(DELETE_EXPIRED, EVENTS, "received_at", cutoff, expiry.deletable()));
     }
-    erasures.sweepEvents(expiring);
-    return position.coveredParts();
+    if (!expiry.failures().isEmpty()) {
+      throw HooklineException.error(
+          "some payloads are not deleted, because " + String.join("; ", expiry.failures()));
+    }
   }
 
   @Override
@@ -93,16 +98,19 @@ final class PayloadRetentionTask implements PeriodicTask {
     erasures.close();
   }
 
-  private void expire(
-      String table, String timeExpression, Instant cutoff, Supplier<Sql> deletable) {
-    Map<String, Object> values = Map.of("table", table, "cutoff", cutoff);
-    Sql findExpired = Sql.of(FIND_EXPIRED.formatted(timeExpression)).bindAll(values);
-    if (!isRunning(table) && !writer.text(findExpired, "TSV").isEmpty()) {
-      writer.execute(
-          Sql.of(DELETE_EXPIRED.formatted(Literals.NULL_TEXT, timeExpression))
-              .with("deletable", deletable.get())
-              .bindAll(values));
-    }
+  private boolean isDue(String table, String time, Instant cutoff, Sql deletable) {
+    return !isRunning(table)
+        && !writer.text(statement(FIND_EXPIRED, table, time, cutoff, deletable), "TSV").isEmpty();
+  }
+
+  private static Sql statement(
+      String text, String table, String time, Instant cutoff, Sql deletable) {
+    return Sql.of(text)
+        .with("null", Literals.NULL_TEXT)
+        .with("time", time)
+        .with("deletable", deletable)
+        .bind("table", table)
+        .bind("cutoff", cutoff);
   }
 
   /** Returns whether an earlier deletion, of any worker, is unfinished. */

@@ -112,13 +112,18 @@ class PayloadRetentionTaskIT {
     Shop shop = Shop.create(writer, folder);
     shop.store("e1", "{\"cents\": 7}");
     run("ALTER TABLE typed_orders DROP COLUMN string_street");
+    shop.store("custom-other", "paid", "other", 0, 0, "{}");
     assertThatThrownBy(this::expire).hasMessageContaining("typed table orders");
+    await().atMost(Duration.ofMinutes(2)).until(() -> mutations("NOT is_done") == 0);
+    assertThat(run("SELECT event_id FROM normalized_events WHERE payload_expired"))
+        .containsExactly("other");
 
     shop.apply(Shop.FILE);
     shop.store("e2", "{\"cents\": 5}");
     expire();
 
-    assertThat(payloads("normalized_events")).containsExactly("e1,none,1", "e2,none,1");
+    assertThat(payloads("normalized_events"))
+        .containsExactly("e1,none,1", "e2,none,1", "other,none,1");
     assertThat(shop.read("cents")).containsExactly("7", "5");
     shop.drop();
   }

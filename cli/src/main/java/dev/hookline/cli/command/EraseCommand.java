@@ -7,20 +7,14 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.RemainingNameCollector;
 import dev.hookline.maintenance.erasure.Term;
-import dev.hookline.tables.DerivedTableService;
-import dev.hookline.tables.typed.TypedColumn;
-import dev.hookline.tables.typed.TypedTable;
-import dev.hookline.tables.typed.TypedTables;
 import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -89,7 +83,7 @@ public final class EraseCommand extends JsonCommand {
         preview = erasures.preview(person.terms(), progress::setStep);
       }
       printPreview(terminal, person, preview);
-      printTables(terminal, installation.requireWriter());
+      preview.tables().forEach(terminal::print);
       if (!yes && !confirm()) {
         terminal.print("nothing is erased; to erase, add --yes");
         terminal.result(toJson(person, preview, preview.rows()).put("erased", false));
@@ -99,9 +93,8 @@ public final class EraseCommand extends JsonCommand {
       Map<String, Long> rows;
       try (Progress progress = terminal.progress("erase")) {
         rows = erasures.sweep(progress::setStep);
+      } finally {
         erasures.warnings().forEach(terminal::log);
-        progress.setStep("refreshing the derived tables");
-        new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       terminal.print(
@@ -138,26 +131,7 @@ public final class EraseCommand extends JsonCommand {
         terminal.print("  and more");
       }
       terminal.print(
-          "To erase such a string, add it to the command. For an ordinary word, use --everywhere.");
-    }
-  }
-
-  private static void printTables(Terminal terminal, ClickHouseClient writer) {
-    for (TypedTable table : TypedTables.list(writer)) {
-      StringJoiner kept = new StringJoiner(", ").add("event_id").add("event_time");
-      StringJoiner cleared = new StringJoiner(", ").setEmptyValue("none");
-      for (TypedColumn column : table.columns()) {
-        (column.keep() || !column.type().equals("String") ? kept : cleared)
-            .add(column.removed() ? column.name() + " (removed)" : column.name());
-      }
-      terminal.print("In the typed table " + table.name() + ", these columns of such an event");
-      terminal.print("  stay, with placeholders for the strings above: " + kept);
-      terminal.print("  become NULL, unless you first give them 'keep: true': " + cleared);
-    }
-    for (String table : new DerivedTableService(writer, terminal::log).readingPayloads()) {
-      terminal.print(
-          table
-              + " reads payloads, so its numbers can shrink. To keep them, make a typed table first (docs/read/typed-tables.md).");
+          "To erase such a string, add it to the command. For an ordinary word or a number, use --everywhere.");
     }
   }
 

@@ -22,7 +22,6 @@ import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
 import dev.hookline.status.StoredLosses;
-import dev.hookline.tables.DerivedTableService;
 import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,7 +118,6 @@ public final class RecoverCommand extends JsonCommand {
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore, acceptsLoss, terminal::print, audit::printEvents);
-      new DerivedTableService(installation.requireWriter(), terminal::log).refresh();
       hasAllTables = installation.applyDerivedTables(terminal::log);
     } catch (HooklineException e) {
       throw HooklineException.error(

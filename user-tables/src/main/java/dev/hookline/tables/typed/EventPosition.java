@@ -38,7 +38,7 @@ public record EventPosition(
   public static EventPosition read(ClickHouseClient writer) {
     EventPosition position = writer.one(Sql.of(POSITION), EventPosition.class);
     if (position.replicated) {
-      Replicas.awaitRunningInserts(writer);
+      Replicas.awaitRunningInserts(writer, List.of("normalized_events"));
     }
     return position;
   }

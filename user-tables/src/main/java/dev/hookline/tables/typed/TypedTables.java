@@ -50,19 +50,26 @@ public final class TypedTables {
       ClickHouseClient writer, Collection<String> partitions, Sql events) {
     List<String> failures = new ArrayList<>();
     for (TypedTable table : list(writer)) {
-      try {
-        TypedRowWriter rows = new TypedRowWriter(writer, table);
-        for (TypedRowWriter.Page page : rows.pages(partitions)) {
-          rows.missingBatches(page, events).forEach(rows::insert);
-        }
-      } catch (ClickHouseException e) {
-        if (!e.isRejected()) {
-          throw e;
-        }
-        failures.add(describeFailure(table, e));
-      }
+      fill(writer, table, partitions, events).ifPresent(failures::add);
     }
     return failures;
+  }
+
+  /** Adds the missing rows to one table, and returns a message if ClickHouse rejects that. */
+  public static Optional<String> fill(
+      ClickHouseClient writer, TypedTable table, Collection<String> partitions, Sql events) {
+    try {
+      TypedRowWriter rows = new TypedRowWriter(writer, table);
+      for (TypedRowWriter.Page page : rows.pages(partitions)) {
+        rows.missingBatches(page, events).forEach(rows::insert);
+      }
+      return Optional.empty();
+    } catch (ClickHouseException e) {
+      if (!e.isRejected()) {
+        throw e;
+      }
+      return Optional.of(describeFailure(table, e));
+    }
   }
 
   /** Returns the message for a table that could not be filled. */

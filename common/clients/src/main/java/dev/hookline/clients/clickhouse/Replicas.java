@@ -22,6 +22,17 @@ public final class Replicas {
   private static final Pattern REPLICATED =
       Pattern.compile("^Replicated(\\w+\\()'[^']*', '[^']*'(?:, )?");
 
+  /** Captures the table of an insert, with its database and its quotes. */
+  private static final String INSERT_TARGET =
+      "(?i)INSERT\\s+INTO\\s+(?:TABLE\\s+)?((?:`[^`]*`|\"[^\"]*\"|[\\w.])+)";
+
+  private static final String RUNNING_INSERTS =
+      """
+      WITH replaceRegexpAll(extract(query, {target:String}), '[`"]', '') AS target
+      SELECT query_id FROM system.processes WHERE query_kind = 'Insert' AND arrayExists(
+          name -> target = currentDatabase() || '.' || name OR (target = name AND current_database = currentDatabase()),
+          {tables:Array(String)})""";
+
   private Replicas() {}
 
   /** Turns a table's {@code engine_full} into that of a table on one server. */
@@ -99,17 +110,14 @@ public final class Replicas {
   }
 
   /**
-   * Waits until the currently running inserts have ended. A replicated table numbers a block before
-   * it becomes visible. So a block can appear behind the highest number that a reader has seen.
+   * Waits until the running inserts into some tables have ended. A replicated table numbers a block
+   * before it becomes visible. So a block can appear behind the highest number that a reader has
+   * seen.
    *
    * @throws HooklineException after one minute
    */
-  public static void awaitRunningInserts(ClickHouseClient writer) {
-    Sql inserts =
-        Sql.of(
-            """
-            SELECT query_id FROM system.processes WHERE query_kind = 'Insert'
-                AND (current_database = currentDatabase() OR position(query, currentDatabase()) > 0)""");
+  public static void awaitRunningInserts(ClickHouseClient writer, List<String> tables) {
+    Sql inserts = Sql.of(RUNNING_INSERTS).bind("target", INSERT_TARGET).bind("tables", tables);
     long deadline = System.nanoTime() + INSERT_TIMEOUT.toNanos();
     List<String> running = new ArrayList<>(writer.strings(inserts));
     while (!running.isEmpty()) {

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.ClickHouseException;
-import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.maintenance.table.MergeTreeTable;
@@ -15,16 +13,13 @@ import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.Schema;
 import dev.hookline.schema.SchemaPlugin;
-import dev.hookline.tables.typed.TypedTable;
-import dev.hookline.tables.typed.TypedTables;
-import dev.hookline.tables.typed.TypedTextEraser;
+import dev.hookline.tables.TableErasure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,11 +42,14 @@ public final class ErasureService implements AutoCloseable {
    * @param rows the number of rows that would change, by table
    * @param remainders the strings that would still contain the name
    * @param discoveredPayloads how many payloads would be removed although they have no given string
+   * @param tables lines on what would happen to the users' tables
    */
   public record Preview(
-      Map<String, Long> rows, RemainingNameCollector remainders, long discoveredPayloads) {}
+      Map<String, Long> rows,
+      RemainingNameCollector remainders,
+      long discoveredPayloads,
+      List<String> tables) {}
 
-  private static final String EVENTS = "normalized_events";
   private static final String OUTBOX = "outbox";
   private static final Set<String> TABLES_WITHOUT_NAMES = Set.of("erasures", "erasure_sweeps");
 
@@ -59,7 +57,7 @@ public final class ErasureService implements AutoCloseable {
 
   /** Events come first, so that a rebuild cannot bring a name back. Computed tables come last. */
   private static final Comparator<MergeTreeTable> SWEEP_ORDER =
-      Comparator.comparing((MergeTreeTable table) -> !table.name().equals(EVENTS))
+      Comparator.comparing((MergeTreeTable table) -> !table.name().equals(DatabaseSweep.EVENTS))
           .thenComparing(
               table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
 
@@ -73,10 +71,11 @@ public final class ErasureService implements AutoCloseable {
           SELECT org, source FROM employee_metrics_hourly WHERE startsWith(person_id, 'erased-'))""";
 
   /** Changes with the scrubber's rules, so that the worker applies new rules to old rows. */
-  private static final String RULES_VERSION = "2";
+  private static final String RULES_VERSION = "3";
 
   private final ClickHouseClient writer;
   private final ErasureStore store;
+  private final TableErasure userTables;
   private final Optional<OutboxSweep> outbox;
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -87,6 +86,7 @@ public final class ErasureService implements AutoCloseable {
   public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
+    this.userTables = new TableErasure(writer, warnings::add);
     this.outbox = outbox.url().map(url -> new OutboxSweep(new OutboxDatabase(outbox)));
   }
 
@@ -141,21 +141,51 @@ public final class ErasureService implements AutoCloseable {
     AtomicLong discovered = new AtomicLong();
     Consumer<String> countDiscovered =
         payload ->
-            discovered.addAndGet(given.scrub(payload, FieldRole.TEXT).equals(payload) ? 1 : 0);
+            discovered.addAndGet(
+                given.scrubWithNumbers(payload, FieldRole.TEXT).equals(payload) ? 1 : 0);
     Map<String, List<PartitionHead>> partitions = PartitionHead.all(writer);
     Map<String, Long> counts = new LinkedHashMap<>();
+    List<String> stored = userTables.storedTables();
+    TableFailures failures = new TableFailures();
     for (MergeTreeTable table : sweptTables(false)) {
       for (PartitionHead partition : partitions.getOrDefault(table.name(), List.of())) {
         progress.accept("searching " + table.name() + ", partition " + partition.id());
         SweptRows rows = new SweptRows(table, partition.id(), 0);
-        count(
-            counts,
+        boolean isUserTable = stored.contains(table.name());
+        failures.attempt(
             table.name(),
-            new PartitionSweep(writer, scrubber, rows).preview(remainders, countDiscovered));
+            () ->
+                count(
+                    counts,
+                    table.name(),
+                    previewRows(scrubber, rows, isUserTable, remainders, countDiscovered)));
       }
     }
     outbox.ifPresent(sweep -> count(counts, OUTBOX, sweep.preview(scrubber, remainders)));
-    return new Preview(counts, remainders, discovered.get());
+    List<String> lines = new ArrayList<>(userTables.describe());
+    failures.messages().forEach(failure -> lines.add("Could not search " + failure));
+    return new Preview(counts, remainders, discovered.get(), lines);
+  }
+
+  private long previewRows(
+      Scrubber scrubber,
+      SweptRows rows,
+      boolean isUserTable,
+      RemainingNameCollector remainders,
+      Consumer<String> removedPayloads) {
+    PartitionSweep sweep =
+        new PartitionSweep(writer, scrubber, rows, /* bySpelling= */ isUserTable);
+    long dirtyRows = sweep.preview(remainders, removedPayloads);
+    if (!remainders.seeksNumbers()) {
+      return dirtyRows;
+    } else if (isUserTable) {
+      return userTables.preview(
+          rows.table().name(),
+          new UserTableScope(writer, scrubber, rows, () -> {}),
+          remainders::search);
+    }
+    sweep.previewNumbers(remainders);
+    return dirtyRows;
   }
 
   /** Records terms permanently. Every later sweep replaces them, in any process. */
@@ -167,76 +197,75 @@ public final class ErasureService implements AutoCloseable {
 
   /** Sweeps all rows. Use it after a new erasure, and after a restore. */
   public Map<String, Long> sweep(Consumer<String> progress) {
-    return sweep(true, progress);
+    return run(/* allRows= */ true, progress);
   }
 
   /** Sweeps the rows that no sweep with the same erasures has covered. */
   public Map<String, Long> sweepNew(Consumer<String> progress) {
-    return sweep(false, progress);
+    return run(/* allRows= */ false, progress);
   }
 
   /**
    * Sweeps some events, whatever earlier sweeps have covered. Call it before their payloads are
-   * deleted, because only a payload shows that the texts in a typed table are an erased person's.
+   * deleted, because only a payload shows that the texts in a user's table are an erased person's.
    *
    * @param events an SQL condition on {@code normalized_events}
    */
   public void sweepEvents(Sql events) {
+    warnings.clear();
     Set<Erasure> erasures = store.synchronize(List.of());
-    if (erasures.isEmpty()) {
-      return;
-    }
-    Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
-    MergeTreeTable table = Objects.requireNonNull(MergeTreeTable.all(writer).get(EVENTS));
-    Sql partitions =
-        Sql.of("SELECT DISTINCT _partition_id FROM normalized_events WHERE ${events}")
-            .with("events", events);
-    for (String partition : writer.strings(partitions)) {
-      sweepRows(scrubber, new SweptRows(table, partition, 0, events));
+    if (!erasures.isEmpty()) {
+      Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
+      new DatabaseSweep(writer, scrubber, hash(erasures), userTables, step -> {})
+          .sweepEvents(events);
     }
   }
 
-  private Map<String, Long> sweep(boolean allRows, Consumer<String> progress) {
+  private Map<String, Long> run(boolean allRows, Consumer<String> progress) {
     warnings.clear();
     Set<Erasure> erasures = store.synchronize(List.of());
     if (erasures.isEmpty()) {
       return Map.of();
     }
     Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
-    String lines = erasures.stream().map(Erasure::line).sorted().collect(Collectors.joining());
-    String erasuresHash = ContentHash.of((RULES_VERSION + lines).getBytes(UTF_8));
-    SweepProgress swept = new SweepProgress(writer, erasuresHash);
-    if (!allRows) {
-      swept.load();
-    }
     List<MergeTreeTable> tables = sweptTables(allRows);
     if (allRows && PLUGINS.isEmpty()) {
       warnOfUnknownTables(tables);
     }
-    RowRewrite.completeCommitted(writer, tables);
-    PartitionMutation.dropAbandoned(writer);
-    // The sweep of the events adds rows to the typed tables, so their partitions are listed after
-    // it.
-    Map<Boolean, List<MergeTreeTable>> isTyped =
-        tables.stream()
-            .collect(Collectors.partitioningBy(table -> table.name().startsWith("typed_")));
-    Map<String, Long> counts = sweepTables(isTyped.get(false), scrubber, swept, progress);
-    counts.putAll(sweepTables(isTyped.get(true), scrubber, swept, progress));
-    recountHours();
+    DatabaseSweep sweep = new DatabaseSweep(writer, scrubber, hash(erasures), userTables, progress);
+    boolean wasInterrupted = needsRecount;
+    needsRecount = true;
+    Map<String, Long> counts = sweep.sweepTables(tables, allRows);
+    if (wasInterrupted || !counts.isEmpty()) {
+      recountHours();
+    }
+    needsRecount = false;
+    sweep.refresh(allRows);
     if (outbox.isPresent()) {
       progress.accept("erasing in the outbox");
-      count(counts, OUTBOX, outbox.get().run(scrubber, erasuresHash, allRows));
+      count(counts, OUTBOX, outbox.get().run(scrubber, hash(erasures), allRows));
+    }
+    if (!sweep.failures().isEmpty()) {
+      throw HooklineException.error(
+          "the erasure is complete except in these tables; remove the cause, and run the command again or let the worker finish: "
+              + String.join("; ", sweep.failures()));
     }
     return counts;
+  }
+
+  private static String hash(Set<Erasure> erasures) {
+    String lines = erasures.stream().map(Erasure::line).sorted().collect(Collectors.joining());
+    return ContentHash.of((RULES_VERSION + lines).getBytes(UTF_8));
   }
 
   /** The tables may be an application's, whose plugin would have led to further names. */
   private void warnOfUnknownTables(List<MergeTreeTable> tables) {
     List<String> known = Schema.pipeline().tables();
+    List<String> stored = userTables.storedTables();
     List<String> unknown =
         tables.stream()
             .map(MergeTreeTable::name)
-            .filter(name -> !known.contains(name) && !name.startsWith("typed_"))
+            .filter(name -> !known.contains(name) && !stored.contains(name))
             .filter(name -> !StagingTables.isStaging(name))
             .toList();
     if (!unknown.isEmpty()) {
@@ -248,84 +277,13 @@ public final class ErasureService implements AutoCloseable {
     }
   }
 
-  private Map<String, Long> sweepTables(
-      List<MergeTreeTable> tables,
-      Scrubber scrubber,
-      SweepProgress swept,
-      Consumer<String> progress) {
-    Map<String, List<PartitionHead>> partitions = PartitionHead.all(writer);
-    if (tables.stream().anyMatch(MergeTreeTable::isReplicated)) {
-      Replicas.awaitRunningInserts(writer);
-    }
-    Map<String, Long> counts = new LinkedHashMap<>();
-    for (MergeTreeTable table : tables) {
-      for (PartitionHead partition : partitions.getOrDefault(table.name(), List.of())) {
-        long firstBlock = swept.firstUnsweptBlock(table, partition);
-        if (firstBlock > partition.lastBlock()) {
-          continue;
-        }
-        progress.accept("erasing in " + table.name() + ", partition " + partition.id());
-        long changedRows = sweepRows(scrubber, new SweptRows(table, partition.id(), firstBlock));
-        count(counts, table.name(), changedRows);
-        needsRecount |= changedRows > 0;
-        swept.markSwept(table, partition);
-        if (table.hasColumn("payload")) {
-          // A month of payloads takes long, so a restart must not repeat it.
-          swept.save();
-        }
-      }
-    }
-    swept.save();
-    return counts;
-  }
-
-  private long sweepRows(Scrubber scrubber, SweptRows rows) {
-    try {
-      long changedRows =
-          new PartitionSweep(writer, scrubber, rows).run(events -> fillTypedTables(rows, events));
-      clearTypedTexts(rows);
-      return changedRows;
-    } catch (ClickHouseException e) {
-      String table = rows.table().name();
-      if (StagingTables.isStaging(table) && StagingTables.list(writer, table).isEmpty()) {
-        return 0; // Its rebuild or restore has ended meanwhile.
-      }
-      throw e;
-    }
-  }
-
-  /** Gives the typed tables their numbers before payloads are removed. */
-  private void fillTypedTables(SweptRows rows, Sql events) {
-    if (rows.table().name().equals(EVENTS)) {
-      warnings.addAll(TypedTables.fill(writer, List.of(rows.partition()), events));
-    }
-  }
-
-  private void clearTypedTexts(SweptRows rows) {
-    String swept = rows.table().name();
-    if (!swept.equals(EVENTS) && !swept.startsWith("typed_")) {
-      return;
-    }
-    for (TypedTable table : TypedTables.list(writer)) {
-      if (swept.equals(EVENTS)) {
-        // A running fill may have read a payload before its removal.
-        Replicas.awaitRunningInserts(writer);
-        new TypedTextEraser(writer, table).clearErased(rows.partition());
-      } else if (swept.equals(table.storedName())) {
-        // A restore can add a row long after the erasure of its event.
-        new TypedTextEraser(writer, table).clearErased(rows.partition());
-        new TypedTextEraser(writer, table).clearNamed(rows.partition());
-      }
-    }
-  }
-
-  /** Returns what the last sweep could not do, such as filling a typed table. */
+  /** Returns what the last sweep could not do, and which of the users' tables it has emptied. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
   /**
-   * Returns the tables that have text, including the tables that users have created.
+   * Returns the tables to sweep, including the tables that users have created.
    *
    * @param withStaging whether to include what a rebuild or a restore has staged
    */
@@ -333,10 +291,6 @@ public final class ErasureService implements AutoCloseable {
     return MergeTreeTable.all(writer).values().stream()
         .filter(table -> !TABLES_WITHOUT_NAMES.contains(table.name()))
         .filter(table -> !table.name().startsWith(Schema.LOG))
-        .filter(
-            table ->
-                !SweptRows.textColumns(table).isEmpty()
-                    || !SweptRows.unchangedColumns(table).isEmpty())
         .filter(
             table ->
                 !StagingTables.isStaging(table.name())
@@ -351,10 +305,7 @@ public final class ErasureService implements AutoCloseable {
    * rows one key, so a merge would keep only one of the two totals.
    */
   private void recountHours() {
-    if (needsRecount) {
-      writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");
-      needsRecount = false;
-    }
+    writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");
   }
 
   @Override

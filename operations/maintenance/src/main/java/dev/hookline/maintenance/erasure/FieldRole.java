@@ -10,6 +10,8 @@ enum FieldRole {
   PERSON,
   /** The id of an account. In Jira Data Center the id can be the login. */
   ACCOUNT_ID,
+  /** A provider's id of an object. It is like any other text, but its numbers stay. */
+  OBJECT_ID,
   /** A name that is no person's: a JSON key, an AI assistant, an organisation or a time zone. */
   RESERVED,
   /** Any other text. */
@@ -19,6 +21,8 @@ enum FieldRole {
       Pattern.compile("(.*_)?(logins?|username|author|person|email)");
   private static final Pattern ACCOUNT_COLUMN =
       Pattern.compile("(account|actor|assignee|author|person|pusher|reviewer)_ids?");
+
+  private static final Set<String> OBJECT_ID_COLUMNS = Set.of("entity_id", "from_id", "to_id");
 
   private static final Pattern PERSON_KEY =
       Pattern.compile("(.*_)?(login|username)|(user|login)_name|displayName|nickname|accountId");
@@ -32,6 +36,8 @@ enum FieldRole {
   static FieldRole ofColumn(String name) {
     if (PERSON_COLUMN.matcher(name).matches()) {
       return PERSON;
+    } else if (OBJECT_ID_COLUMNS.contains(name)) {
+      return OBJECT_ID;
     } else if (name.equals("assistant")) {
       return RESERVED;
     }

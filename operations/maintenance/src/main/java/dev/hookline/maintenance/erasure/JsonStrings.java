@@ -30,19 +30,27 @@ final class JsonStrings {
   interface Replacer extends BiFunction<String, Supplier<FieldRole>, String> {}
 
   private final Replacer replacer;
+  private final boolean withNumbers;
   private final List<String> path = new ArrayList<>();
 
-  private JsonStrings(Replacer replacer) {
+  private JsonStrings(Replacer replacer, boolean withNumbers) {
+    this.withNumbers = withNumbers;
     this.replacer = replacer;
   }
 
   /** Returns the new value. JSON keeps its formatting unless one of its strings changes. */
   static String replace(String value, Supplier<FieldRole> role, Replacer replacer) {
+    return replace(value, role, replacer, /* withNumbers= */ false);
+  }
+
+  /** Optionally passes the numbers too, as text. A number that changes becomes a string. */
+  static String replace(
+      String value, Supplier<FieldRole> role, Replacer replacer, boolean withNumbers) {
     JsonNode document = parse(value);
     if (!document.isContainerNode()) {
       return replacer.apply(value, role);
     }
-    JsonNode replaced = new JsonStrings(replacer).replace(document, false);
+    JsonNode replaced = new JsonStrings(replacer, withNumbers).replaceIn(document, false);
     return replaced.equals(document) ? value : replaced.toString();
   }
 
@@ -60,17 +68,25 @@ final class JsonStrings {
     return key.equals("organization") || object.path("type").asText().equals("Organization");
   }
 
-  private JsonNode replace(JsonNode node, boolean inOrganisation) {
-    if (node.isTextual()) {
+  private JsonNode replaceIn(JsonNode node, boolean inOrganisation) {
+    if (node.isTextual() || (withNumbers && node.isNumber())) {
       Supplier<FieldRole> role =
           () -> inOrganisation ? FieldRole.RESERVED : FieldRole.ofJsonValue(path);
       // A string can hold JSON itself, such as the payload of a deployment.
-      return TextNode.valueOf(replace(node.asText(), role, replacer));
+      String replaced = replace(node.asText(), role, replacer, withNumbers);
+      return replaced.equals(node.asText()) ? node : TextNode.valueOf(replaced);
     } else if (node.isArray()) {
       return JSON.createArrayNode()
-          .addAll(node.valueStream().map(element -> replace(element, inOrganisation)).toList());
+          .addAll(node.valueStream().map(element -> replaceIn(element, inOrganisation)).toList());
     }
     return node.isObject() ? replaceProperties(node) : node;
+  }
+
+  /** A key without letters, such as a phone number, is data rather than the name of a field. */
+  private FieldRole roleOfKey(String key) {
+    FieldRole role = FieldRole.ofJsonKeys(path);
+    boolean isData = withNumbers && key.chars().noneMatch(Character::isLetter);
+    return isData && role == FieldRole.RESERVED ? FieldRole.TEXT : role;
   }
 
   private JsonNode replaceProperties(JsonNode object) {
@@ -78,9 +94,9 @@ final class JsonStrings {
         isOrganisation(path.isEmpty() ? "" : path.get(path.size() - 1), object);
     ObjectNode replaced = JSON.createObjectNode();
     for (Map.Entry<String, JsonNode> property : object.properties()) {
-      String key = replacer.apply(property.getKey(), () -> FieldRole.ofJsonKeys(path));
+      String key = replacer.apply(property.getKey(), () -> roleOfKey(property.getKey()));
       path.add(property.getKey());
-      replaced.set(key, replace(property.getValue(), isOrganisation));
+      replaced.set(key, replaceIn(property.getValue(), isOrganisation));
       path.remove(path.size() - 1);
     }
     return replaced;

@@ -27,6 +27,13 @@ final class OutboxSweep {
       SELECT seq, id::text, created_at < now() - interval '1 minute', subject, text, headers, body, history::text
       FROM outbox WHERE rule <> '' AND seq > ? ORDER BY seq LIMIT ?""";
 
+  /** The page is small, because the body of an event can have many megabytes. */
+  private static final String EVENTS =
+      "SELECT seq, body FROM outbox WHERE rule = '' AND seq > ? ORDER BY seq LIMIT 4";
+
+  /** The index of the history among a message's texts. Its numbers are Hookline's own. */
+  private static final int HISTORY = 4;
+
   /** Updates a row only if it is unchanged, because a sender may add to its history at any time. */
   private static final String UPDATE =
       """
@@ -50,11 +57,33 @@ final class OutboxSweep {
     for (List<StoredMessage> page = page(0, MAX_PAGE_ROWS); !page.isEmpty(); page = next(page)) {
       for (StoredMessage message : page) {
         List<String> scrubbed = scrub(message, scrubber);
-        scrubbed.forEach(remainders::search);
+        scrubbed.forEach(text -> remainders.search(text, "the outbox"));
         dirtyMessages += scrubbed.equals(message.texts()) ? 0 : 1;
       }
     }
+    searchEvents(remainders);
     return dirtyMessages;
+  }
+
+  private void searchEvents(RemainingNameCollector remainders) {
+    long last =
+        outbox
+            .query(
+                "SELECT coalesce(max(seq), 0) FROM outbox WHERE rule = ''", row -> row.getLong(1))
+            .get(0);
+    long after = 0;
+    while (after < last) {
+      List<Long> page =
+          outbox.query(
+              EVENTS,
+              row -> {
+                remainders.search(
+                    new String(row.getBytes(2), UTF_8), "an event that waits in the outbox");
+                return row.getLong(1);
+              },
+              after);
+      after = page.isEmpty() ? last : page.get(page.size() - 1);
+    }
   }
 
   /**
@@ -107,7 +136,10 @@ final class OutboxSweep {
   }
 
   private static List<String> scrub(StoredMessage row, Scrubber scrubber) {
-    return row.texts().stream().map(text -> scrubber.scrub(text, FieldRole.TEXT)).toList();
+    List<String> texts = new ArrayList<>(row.texts().subList(0, HISTORY));
+    texts.replaceAll(text -> scrubber.scrubWithNumbers(text, FieldRole.TEXT));
+    texts.add(scrubber.scrub(row.texts().get(HISTORY), FieldRole.TEXT));
+    return texts;
   }
 
   private List<StoredMessage> next(List<StoredMessage> page) {

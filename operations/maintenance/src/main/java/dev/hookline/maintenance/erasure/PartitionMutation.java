@@ -41,6 +41,7 @@ final class PartitionMutation {
 
   private final ClickHouseClient writer;
   private final SweptRows rows;
+  private final Runnable beforeChange;
   private final Consumer<Sql> beforeRemoval;
   private final InsertBuffer inserts;
   private final Set<Column> changedColumns = new LinkedHashSet<>();
@@ -48,7 +49,9 @@ final class PartitionMutation {
   private String valuesTable = "";
   private long stagedChars;
 
-  PartitionMutation(ClickHouseClient writer, SweptRows rows, Consumer<Sql> beforeRemoval) {
+  PartitionMutation(
+      ClickHouseClient writer, SweptRows rows, Runnable beforeChange, Consumer<Sql> beforeRemoval) {
+    this.beforeChange = beforeChange;
     this.beforeRemoval = beforeRemoval;
     this.writer = writer.withTimeout(MUTATION_TIMEOUT);
     this.rows = rows;
@@ -108,6 +111,7 @@ final class PartitionMutation {
       return;
     }
     inserts.flush();
+    beforeChange.run();
     changedColumns.stream()
         .filter(rows::isPayload)
         .forEach(payload -> beforeRemoval.accept(Sql.of(hasOldValue(payload))));

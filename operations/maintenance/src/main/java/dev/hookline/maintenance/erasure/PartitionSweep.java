@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,8 +42,11 @@ final class PartitionSweep {
   private final SweptRows rows;
   private final List<Column> columns;
   private final List<FieldRole> roles;
+  private final boolean bySpelling;
 
-  PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows) {
+  /** See {@link Scrubber#scrubBySpelling} for {@code bySpelling}. */
+  PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows, boolean bySpelling) {
+    this.bySpelling = bySpelling;
     this.writer = writer;
     this.scrubber = scrubber;
     this.rows = rows;
@@ -61,37 +65,60 @@ final class PartitionSweep {
           if (isChanged && rows.isPayload(column)) {
             removedPayloads.accept(new String(stored, UTF_8));
           } else {
-            remainders.search(scrubbed);
+            remainders.search(scrubbed, place(column));
           }
         };
     long dirtyRows = 0;
     for (Page page : pages()) {
       dirtyRows += scan(page, collector);
-      searchUnchangedColumns(page, remainders);
+      search(SweptRows.unchangedColumns(rows.table()), page, remainders);
     }
     return dirtyRows;
   }
 
-  private void searchUnchangedColumns(Page page, RemainingNameCollector remainders) {
-    String values =
-        SweptRows.unchangedColumns(rows.table()).stream()
-            .map(column -> "ifNull(toString(%s), '')".formatted(column.quoted()))
-            .collect(Collectors.joining(", "));
-    if (!values.isEmpty()) {
+  /** Collects what the numeric columns contain, because {@link #run} does not change them. */
+  void previewNumbers(RemainingNameCollector remainders) {
+    pages().forEach(page -> search(SweptRows.numberColumns(rows.table()), page, remainders));
+  }
+
+  private void search(List<Column> searched, Page page, RemainingNameCollector remainders) {
+    record Value(String searchedText, int searchedIndex) {}
+    StringJoiner values = new StringJoiner(", ");
+    for (int i = 0; i < searched.size(); i++) {
+      values.add("(ifNull(toString(%s), ''), %d)".formatted(searched.get(i).quoted(), i));
+    }
+    String expressions =
+        "DISTINCT toValidUTF8((arrayJoin([%s]) AS searched_pair).1) AS searched_text, searched_pair.2 AS searched_index"
+            .formatted(values);
+    if (!searched.isEmpty()) {
       writer.forEach(
-          select("DISTINCT toValidUTF8(arrayJoin([%s]))".formatted(values), page),
-          String.class,
-          remainders::search);
+          select(expressions, page),
+          Value.class,
+          value ->
+              remainders.search(value.searchedText(), place(searched.get(value.searchedIndex()))));
     }
   }
 
+  private String place(Column column) {
+    return rows.table().name() + "." + column.name();
+  }
+
   private Sql select(String expressions, Page page) {
-    String statement =
-        """
-        SELECT %s FROM %s WHERE %s AND _block_number BETWEEN {page_first:Int64} AND {page_last:Int64}
-        SETTINGS max_block_size = 1024, max_threads = 2"""
-            .formatted(expressions, rows.table().quoted(), rows.condition());
-    return rows.bind(statement)
+    return Sql.of(
+            "SELECT %s FROM %s WHERE ${page} SETTINGS max_block_size = 1024, max_threads = 2"
+                .formatted(expressions, rows.table().quoted()))
+        .with("page", condition(page));
+  }
+
+  /** Returns an SQL condition for each page of the rows that exist now. */
+  List<Sql> pageConditions() {
+    return pages().stream().map(this::condition).toList();
+  }
+
+  private Sql condition(Page page) {
+    return rows.bind(
+            rows.condition()
+                + " AND _block_number BETWEEN {page_first:Int64} AND {page_last:Int64}")
         .bind("page_first", page.firstBlock())
         .bind("page_last", page.lastBlock());
   }
@@ -102,7 +129,7 @@ final class PartitionSweep {
    *
    * @param beforeRemoval runs before payloads are removed, and gets an SQL condition for their rows
    */
-  long run(Consumer<Sql> beforeRemoval) {
+  long run(Runnable beforeChange, Consumer<Sql> beforeRemoval) {
     List<Page> pages = pages();
     long changedRows = 0;
     for (int round = 0; !pages.isEmpty(); round++) {
@@ -112,7 +139,8 @@ final class PartitionSweep {
                 .formatted(rows.table().name(), MAX_ROUNDS));
       }
       List<Page> dirtyPages = new ArrayList<>();
-      PartitionMutation replacements = new PartitionMutation(writer, rows, beforeRemoval);
+      PartitionMutation replacements =
+          new PartitionMutation(writer, rows, beforeChange, beforeRemoval);
       ValueVisitor collector =
           (column, stored, scrubbed, isChanged) -> {
             if (isChanged) {
@@ -164,27 +192,35 @@ final class PartitionSweep {
                 column -> SweptRows.isArray(column) ? column.quoted() : "[" + column.quoted() + "]")
             .map("arrayMap(x -> ifNull(x, ''), %s)"::formatted)
             .collect(Collectors.joining(", "));
+    String source = rows.table().hasColumn("source") ? "ifNull(toString(source), '')" : "''";
     AtomicLong dirtyRows = new AtomicLong();
     writer.binaryRows(
-        select(arrays, page), in -> dirtyRows.addAndGet(scanRow(in, visitor) ? 1 : 0));
+        select(source + ", " + arrays, page),
+        in -> dirtyRows.addAndGet(scanRow(in, visitor) ? 1 : 0));
     return dirtyRows.get();
   }
 
   private boolean scanRow(DataInputStream in, ValueVisitor visitor) throws IOException {
+    String source = new String(RowBinary.readBytes(in), UTF_8);
     boolean isDirty = false;
     for (int i = 0; i < columns.size(); i++) {
       for (int remaining = RowBinary.readLength(in); remaining > 0; remaining--) {
         byte[] stored = RowBinary.readBytes(in);
         String value = new String(stored, UTF_8);
-        String scrubbed =
-            rows.table().name().startsWith("typed_")
-                ? scrubber.scrubBySpelling(value, roles.get(i))
-                : scrubber.scrub(value, roles.get(i));
+        String scrubbed = scrub(source, i, value);
         boolean isChanged = !scrubbed.equals(value);
         visitor.visit(columns.get(i), stored, scrubbed, isChanged);
         isDirty |= isChanged;
       }
     }
     return isDirty;
+  }
+
+  private String scrub(String source, int column, String value) {
+    FieldRole role = roles.get(column);
+    if (rows.isPayload(columns.get(column))) {
+      return scrubber.scrubEvent(source, value, role);
+    }
+    return bySpelling ? scrubber.scrubBySpelling(value, role) : scrubber.scrub(value, role);
   }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Collects examples of the strings that will still contain a person's name after the erasure, such
@@ -24,6 +25,7 @@ public final class RemainingNameCollector {
   /** A shorter name counts only between word boundaries: ann is in planning. */
   private static final int MIN_SUBSTRING_CHARS = 5;
 
+  private static final int MIN_SUBSTRING_DIGITS = 7;
   private static final int MAX_CONTEXT_CHARS = 40;
 
   /** Matches a hash or a UUID, in which a name such as ada or de occurs by chance. */
@@ -33,6 +35,7 @@ public final class RemainingNameCollector {
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}]");
 
   private final List<String> names;
+  private final boolean seeksNumbers;
   private final Set<String> examples = new LinkedHashSet<>();
   private final Map<String, Integer> examplesByWord = new HashMap<>();
   private boolean isTruncated;
@@ -40,10 +43,23 @@ public final class RemainingNameCollector {
   RemainingNameCollector(List<Term> terms) {
     this.names =
         terms.stream()
-            .flatMap(term -> Arrays.stream(fold(term.text()).split("[\\s,]+", -1)))
+            .flatMap(term -> namesIn(fold(term.text())))
             .filter(name -> !name.matches("\\p{ASCII}?\\.?"))
             .distinct()
             .toList();
+    this.seeksNumbers = names.stream().anyMatch(NumberNotation::isNumber);
+  }
+
+  /** Returns the words of a term, and the number that a sender may make of a phone number. */
+  private static Stream<String> namesIn(String term) {
+    Stream<String> words = Arrays.stream(term.split("[\\s,]+", -1));
+    String number = term.replaceAll("[\\s()/-]", "").replaceFirst("^0+", "");
+    return NumberNotation.isNumber(number) ? Stream.concat(words, Stream.of(number)) : words;
+  }
+
+  /** Returns whether a number can be a remainder. */
+  boolean seeksNumbers() {
+    return seeksNumbers;
   }
 
   /** Returns up to 100 distinct excerpts, in the order in which they were found. */
@@ -56,28 +72,54 @@ public final class RemainingNameCollector {
     return isTruncated;
   }
 
-  /** Searches a value as it will be stored after the erasure. */
-  void search(String value) {
+  /**
+   * Searches a value as it will be stored after the erasure.
+   *
+   * @param place where it is stored, which is shown for a number because it has no context
+   */
+  void search(String value, String place) {
     JsonStrings.replace(
         value,
         () -> FieldRole.TEXT,
         (string, role) -> {
-          searchText(DecodedText.of(string).text());
+          String text = DecodedText.of(string).text();
+          searchText(text, place);
+          if (seeksNumbers) {
+            NumberNotation.NOT_PLAIN
+                .matcher(text)
+                .results()
+                .forEach(number -> searchText(NumberNotation.plain(number), place));
+          }
           return string;
-        });
+        },
+        seeksNumbers);
   }
 
-  private void searchText(String text) {
+  private void searchText(String text, String place) {
     String folded = fold(text);
     for (String name : names) {
       for (int start = folded.indexOf(name); start >= 0; start = folded.indexOf(name, start + 1)) {
         int end = start + name.length();
+        if (seeksNumbers && isInLongerNumber(text, start, end)) {
+          continue;
+        }
         if (name.length() >= MIN_SUBSTRING_CHARS
             || (isWholeWord(text, start, end) && !isInHexId(text, start, end))) {
-          add(wordAround(folded, start, end), excerpt(text, start, end));
+          String suffix = NumberNotation.isNumber(name) ? " (in " + place + ")" : "";
+          add(wordAround(folded, start, end) + suffix, excerpt(text, start, end) + suffix);
         }
       }
     }
+  }
+
+  /** A few digits occur in many ids and times by chance, which would displace real remainders. */
+  private static boolean isInLongerNumber(String text, int start, int end) {
+    return end - start < MIN_SUBSTRING_DIGITS
+        && NumberNotation.isNumber(text.substring(start, end))
+        && ((start > 0
+                && text.charAt(start - 1) != '0'
+                && Character.isDigit(text.charAt(start - 1)))
+            || (end < text.length() && Character.isDigit(text.charAt(end))));
   }
 
   /** Digits do not continue the word here, so ann2 is a remainder. */

@@ -41,7 +41,8 @@ final class RowRewrite {
   }
 
   /** Completes the rewrites that were committed by a sweep that is dead, or still active. */
-  static void completeCommitted(ClickHouseClient writer, List<MergeTreeTable> tables) {
+  static void completeCommitted(
+      ClickHouseClient writer, List<MergeTreeTable> tables, TableFailures failures) {
     List<String> journals =
         StagingTables.list(
             writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + ".*_journal");
@@ -49,7 +50,10 @@ final class RowRewrite {
       RowRewrite rewrite = new RowRewrite(writer, table);
       journals.stream()
           .filter(journal -> journal.contains(rewrite.tableId()))
-          .forEach(journal -> rewrite.completeOrAbort(prefixOf(journal), ""));
+          .forEach(
+              journal ->
+                  failures.attempt(
+                      table.name(), () -> rewrite.completeOrAbort(prefixOf(journal), "")));
     }
   }
 

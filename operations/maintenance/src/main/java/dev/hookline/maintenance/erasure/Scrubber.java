@@ -1,14 +1,17 @@
 package dev.hookline.maintenance.erasure;
 
 import dev.hookline.model.Placeholders;
+import dev.hookline.provider.custom.CustomSources;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -65,19 +68,44 @@ final class Scrubber {
     return new Scrubber(key, terms.stream().map(key::erasureOf).toList());
   }
 
-  /** Returns a text or a JSON document with placeholders. */
+  /** Returns a text or a JSON document with placeholders. JSON numbers stay. */
   String scrub(String value, FieldRole role) {
     return JsonStrings.replace(
         value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ false));
   }
 
+  /** Like {@link #scrub}, but it also replaces JSON numbers. */
+  String scrubWithNumbers(String value, FieldRole role) {
+    return JsonStrings.replace(
+        value,
+        () -> role,
+        (text, found) -> scrubText(text, found, /* bySpelling= */ false),
+        /* withNumbers= */ true);
+  }
+
   /**
-   * Like {@link #scrub}, but each spelling of a string gets a placeholder of its own. In the key of
-   * a typed table, {@code Ann} and {@code ann} are two objects.
+   * Scrubs a payload, or a value from it. The numbers of a built-in provider stay, because they are
+   * its ids and counts, which equal a person's number only by chance.
+   *
+   * @param source empty if it is unknown
+   */
+  String scrubEvent(String source, String value, FieldRole role) {
+    if (source.isEmpty() || CustomSources.isCustom(source)) {
+      return scrubWithNumbers(value, role);
+    }
+    return role != FieldRole.PERSON && NumberNotation.isNumber(value) ? value : scrub(value, role);
+  }
+
+  /**
+   * Like {@link #scrubWithNumbers}, but each spelling of a string gets a placeholder of its own. In
+   * the key of a typed table, {@code Ann} and {@code ann} are two objects.
    */
   String scrubBySpelling(String value, FieldRole role) {
     return JsonStrings.replace(
-        value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ true));
+        value,
+        () -> role,
+        (text, found) -> scrubText(text, found, /* bySpelling= */ true),
+        /* withNumbers= */ true);
   }
 
   private String scrubText(String original, Supplier<FieldRole> role, boolean bySpelling) {
@@ -118,6 +146,14 @@ final class Scrubber {
         }
       }
     }
+    for (MatchResult number : NumberNotation.NOT_PLAIN.matcher(text).results().toList()) {
+      String plain = NumberNotation.plain(number);
+      if (lengths.get(plain.length())) {
+        lookUp(plain)
+            .ifPresent(erasure -> matches.add(new Match(number.start(), number.end(), erasure)));
+      }
+    }
+    matches.sort(Comparator.comparingInt(Match::start).thenComparingInt(match -> -match.end()));
     return matches;
   }
 
@@ -134,12 +170,14 @@ final class Scrubber {
     if (!Term.isSingleWord(found)) {
       return true;
     } else if (role == FieldRole.RESERVED
-        || (role == FieldRole.ACCOUNT_ID && found.chars().allMatch(Character::isDigit))) {
+        || ((role == FieldRole.ACCOUNT_ID || role == FieldRole.OBJECT_ID)
+            && found.chars().allMatch(Character::isDigit))) {
       return false;
     } else if (isMarkedAsLogin(text, match)) {
       return true;
     } else if (match.erasure().isWord()) {
-      return role != FieldRole.TEXT && Term.normalize(text).equals(Term.lower(found));
+      return (role == FieldRole.PERSON || role == FieldRole.ACCOUNT_ID)
+          && Term.normalize(text).equals(Term.lower(found));
     } else if (role == FieldRole.PERSON && isPartOfName(text, match)) {
       return false;
     }

@@ -21,6 +21,8 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
   private static final Pattern TEXT_TYPE =
       Pattern.compile("(Array\\()?(LowCardinality\\()?(Nullable\\()?String\\)*");
   private static final Pattern TYPE_WITH_TEXT = Pattern.compile("String|JSON|Dynamic");
+  private static final Pattern TYPE_WITH_NUMBER =
+      Pattern.compile("^(?!AggregateFunction).*(Int\\d|Float|Decimal)");
   private static final Pattern BLOCK_NUMBER_SETTING =
       Pattern.compile("enable_block_number_column = (1|true)");
 
@@ -62,6 +64,14 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
     return table.columns().stream()
         .filter(column -> TYPE_WITH_TEXT.matcher(column.type()).find())
         .filter(column -> !textColumns.contains(column))
+        .toList();
+  }
+
+  /** Returns the columns that can hold numbers but no text. */
+  static List<Column> numberColumns(MergeTreeTable table) {
+    return table.columns().stream()
+        .filter(column -> TYPE_WITH_NUMBER.matcher(column.type()).find())
+        .filter(column -> !TYPE_WITH_TEXT.matcher(column.type()).find())
         .toList();
   }
 

@@ -21,6 +21,7 @@ import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableErasure;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTables;
 import java.time.Duration;
@@ -86,8 +87,8 @@ public record Recovery(
    *
    * @param restore runs while the job is stopped; it restores a backup, or does nothing
    * @param acceptsLoss whether to accept the loss of what neither the backup nor Kafka has
-   * @param milestones receives a sentence when events flow again, and one when only the audit
-   *     remains
+   * @param milestones receives a sentence when events flow again, for each warning, and when only
+   *     the audit remains
    * @param beforeCheck see {@link Audit#run(Consumer)}
    * @throws HooklineException if a step fails or times out; the job may then be stopped
    */
@@ -146,7 +147,12 @@ public record Recovery(
         TypedTables.fill(writer, EventPosition.read(writer).lastBlocks().keySet(), Sql.of("true"));
     // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
     // fail.
-    erasures.sweep(progress);
+    if (erasures.isEmpty()) {
+      new TableErasure(writer, milestones).refreshOrEmpty();
+    } else {
+      erasures.sweep(progress);
+      erasures.warnings().forEach(milestones);
+    }
     progress.accept("looking for vanished events");
     StoredLosses accepted = acceptsLoss ? acceptLosses() : StoredLosses.NONE;
     StoredLosses losses = new LossDetector(writer).checkAll();

@@ -28,8 +28,9 @@ class RemainingNameCollectorTest {
             "ann2",
             "annFix",
             "Zoëさん");
-    listed.forEach(remainders::search);
-    List.of("annual planning", "plan b. or a", "Benzoe").forEach(remainders::search);
+    listed.forEach(value -> remainders.search(value, "a table"));
+    List.of("annual planning", "plan b. or a", "Benzoe")
+        .forEach(value -> remainders.search(value, "a table"));
 
     assertThat(remainders.examples()).isEqualTo(listed);
     assertThat(remainders.isTruncated()).isFalse();
@@ -41,15 +42,16 @@ class RemainingNameCollectorTest {
         new RemainingNameCollector(List.of(new Term("ada de vries", false, "")));
     String hash = "3ada7" + "0".repeat(32) + "4de";
     List.of(hash, "commit/" + hash, "0198c0de-1ada-7000-8de1-00000000ada1", "ada2", hash + "-ada")
-        .forEach(ofAda::search);
+        .forEach(value -> ofAda.search(value, "a table"));
 
     assertThat(ofAda.examples()).containsExactly("ada2", "..." + hash.substring(1) + "-ada");
   }
 
   @Test
   void showsDecodedExcerptsWithoutControlCharacters() {
-    remainders.search("{\"a\": \"Zo\\u00eb\\u001b[2J\", \"b\": \"" + "x".repeat(99) + " ann2\"}");
-    remainders.search("payload=%7B%22Quill%2C+Z");
+    remainders.search(
+        "{\"a\": \"Zo\\u00eb\\u001b[2J\", \"b\": \"" + "x".repeat(99) + " ann2\"}", "a table");
+    remainders.search("payload=%7B%22Quill%2C+Z", "a table");
 
     assertThat(remainders.examples())
         .containsExactly("Zoë [2J", "..." + "x".repeat(39) + " ann2", "payload={\"Quill, Z");
@@ -57,8 +59,8 @@ class RemainingNameCollectorTest {
 
   @Test
   void aFrequentWordDoesNotDisplaceTheOtherExamples() {
-    IntStream.range(0, 500).forEach(number -> remainders.search("ann wrote " + number));
-    remainders.search("ann_wip");
+    IntStream.range(0, 500).forEach(number -> remainders.search("ann wrote " + number, "a table"));
+    remainders.search("ann_wip", "a table");
 
     assertThat(remainders.examples()).hasSize(11).contains("ann_wip");
     assertThat(remainders.isTruncated()).isTrue();

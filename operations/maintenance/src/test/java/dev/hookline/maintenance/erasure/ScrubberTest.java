@@ -24,6 +24,7 @@ class ScrubberTest {
                   "ann müller",
                   "a.m+x@example.com",
                   "main",
+                  "4477009",
                   "open",
                   "山田太郎",
                   "김민수",
@@ -92,6 +93,34 @@ class ScrubberTest {
       })
   void replacesAnOrdinaryWordOnlyWhereItNamesAPerson(String example) {
     assertScrubs(example, FieldRole.TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'a':[[{'b':4477009}]]}",
+        "[-4477009]",
+        "[4477009.00]",
+        "[4.477009E+6]",
+        "[44770090e-1]",
+        "{'+4477009':1}",
+        "{'a':'[4477009]'}",
+        "{'a':0.4477009e7,'a':1}",
+        "4477009.0",
+        "payload=%5B4.477009e%2B6%5D"
+      })
+  void findsANumberInAnyNotation(String json) {
+    assertThat(scrubber.scrubEvent("custom-shop", json.replace('\'', '"'), FieldRole.TEXT))
+        .containsPattern(PLACEHOLDER)
+        .doesNotContain("477009");
+  }
+
+  @Test
+  void leavesOtherNumbersAndTheIdsOfAProvider() {
+    String others = "[44770090, 4477009.5, 0.4477009, 1e999999999, \"4477009.0.1\"]";
+    assertThat(scrubber.scrubEvent("custom-shop", others, FieldRole.TEXT)).isEqualTo(others);
+    assertThat(scrubber.scrubEvent("github", "[4477009]", FieldRole.TEXT)).isEqualTo("[4477009]");
+    assertScrubs("pull_request:4477009", FieldRole.ofColumn("entity_id"));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.hookline.maintenance.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
@@ -11,6 +12,7 @@ import dev.hookline.tables.typed.Shop;
 import dev.hookline.tables.typed.TypedTableFiller;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An erasure takes a person's texts from a typed table, and no number. */
-class TypedTextEraserIT {
+/** An erasure takes a person's texts from a typed table, and only the erased numbers. */
+class TypedTableErasureIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -124,6 +126,80 @@ class TypedTextEraserIT {
     slowFill.join();
 
     assertThat(shop.read(COLUMNS)).containsExactly("1 NULL NULL eur");
+  }
+
+  @Test
+  void anErasedNumberLeavesPayloadsAndColumnsAndIsListedWhereItStays() throws IOException {
+    shop.apply(
+        Shop.FILE.replace("custom-shop", "[custom-shop, github]")
+            + "  phones: {path: 'phones.*', type: 'Decimal(18, 2)'}\n"
+            + "  customer: {path: customer, type: Float64, keep: true}\n");
+    shop.store("e1", "{\"cents\": 0, \"phones\": [0, 4477009, null], \"street\": \"Elm\"}");
+    shop.store("e2", "{\"customer\": 4477009, \"currency\": 4477009, \"street\": \"Elm\"}");
+    shop.store("github", "push", "e3", 0, 0, "{\"cents\": 4477009, \"street\": 4477009}");
+    shop.fill();
+    shop.expirePayloads();
+    shop.store("e4", "{\"cents\": 4.477009e6, \"street\": \"Elm\"}");
+    shop.store("github", "push", "e5", 0, 0, "{\"id\": 4477009}");
+    shop.run("INSERT INTO rejected_events (payload, kafka_offset) VALUES ('[4477009.0', 4477009)");
+    List<Term> number = List.of(new Term("4477009", false, "given"));
+
+    assertThat(erasures.preview(number, step -> {}).remainders().examples())
+        .containsExactlyInAnyOrder(
+            "4477009 (in normalized_events.payload)",
+            "4477009 (in rejected_events.kafka_offset)",
+            "4477009 (in orders.cents)",
+            "4477009 (in orders.street)",
+            "4477009 (in orders.customer)");
+    erasures.add(number);
+    erasures.sweep(step -> {});
+
+    assertThat(shop.read("cents, phones, street, customer, left(currency, 6)"))
+        .containsExactly(
+            "0 [0,NULL,NULL] NULL NULL NULL",
+            "NULL [] NULL 4477009 erased",
+            "4477009 [] 4477009 NULL NULL",
+            "NULL [] NULL NULL NULL");
+    assertThat(shop.read("assumeNotNull(cents), arrayMap(x -> assumeNotNull(x), phones)"))
+        .as("the bytes behind a NULL")
+        .containsExactly("0 [0,0,0]", "0 []", "4477009 []", "0 []");
+    assertThat(erasures.warnings()).singleElement().asString().contains("orders.customer");
+    assertThat(shop.run("SELECT event_id FROM normalized_events WHERE erased"))
+        .containsExactly("e4");
+    assertThat(shop.run("SELECT payload FROM rejected_events")).containsExactly("NULL");
+    assertThat(erasures.sweep(step -> {})).isEmpty();
+  }
+
+  @Test
+  void aRowThatArrivesDuringASweepChangesOnlyWithItsEvent() {
+    shop.store("e1", "{}");
+    shop.run("INSERT INTO audits (audited_at) VALUES (now())");
+    erasures.sweep(
+        step -> {
+          if (step.contains("audits")) {
+            shop.store("e2", "{\"currency\": \"ann@example.com\"}");
+            shop.fill();
+          }
+        });
+    assertThat(shop.read("currency")).containsExactly("NULL", "ann@example.com");
+
+    erasures.sweepNew(step -> {});
+
+    assertThat(shop.read("left(currency, 6)")).containsExactly("NULL", "erased");
+  }
+
+  @Test
+  void aTableThatCannotBeChangedStopsNoOtherTable() throws IOException {
+    shop.store("e1", ORDER.formatted(1, "email", "ann"));
+    Files.writeString(home.resolve("broken.yaml"), Shop.FILE);
+    shop.apply(Shop.FILE);
+    shop.run("ALTER TABLE typed_broken MODIFY COLUMN string_email MATERIALIZED 'x'");
+    try {
+      assertThatThrownBy(() -> erasures.sweep(step -> {})).hasMessageContaining("typed_broken");
+      assertThat(shop.read(COLUMNS)).containsExactly("1 NULL NULL eur");
+    } finally {
+      shop.run("DROP TABLE typed_broken SYNC");
+    }
   }
 
   @Test

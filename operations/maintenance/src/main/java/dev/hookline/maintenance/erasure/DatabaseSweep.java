@@ -1,0 +1,190 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.tables.ErasureScope;
+import dev.hookline.tables.TableErasure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One sweep of the tables in ClickHouse, up to the tables that users compute from them. */
+final class DatabaseSweep {
+
+  static final String EVENTS = "normalized_events";
+
+  private final ClickHouseClient writer;
+  private final Scrubber scrubber;
+  private final TableErasure userTables;
+  private final SweepProgress swept;
+  private final RefreshJournal journal;
+  private final Consumer<String> progress;
+  private final TableFailures failures = new TableFailures();
+  private final Map<String, Long> counts = new LinkedHashMap<>();
+
+  DatabaseSweep(
+      ClickHouseClient writer,
+      Scrubber scrubber,
+      String erasuresHash,
+      TableErasure userTables,
+      Consumer<String> progress) {
+    this.writer = writer;
+    this.scrubber = scrubber;
+    this.userTables = userTables;
+    this.swept = new SweepProgress(writer, erasuresHash);
+    this.journal = new RefreshJournal(writer, userTables, erasuresHash);
+    this.progress = progress;
+  }
+
+  /** Sweeps tables, of which the events are the first, and counts the changed rows by table. */
+  Map<String, Long> sweepTables(List<MergeTreeTable> tables, boolean allRows) {
+    journal.load();
+    if (!allRows) {
+      swept.load();
+    }
+    RowRewrite.completeCommitted(writer, tables, failures);
+    PartitionMutation.dropAbandoned(writer);
+    List<String> stored = userTables.storedTables();
+    // A user's row counts as swept only if it is older than the sweep of the events.
+    Map<String, List<PartitionHead>> covered =
+        stored.isEmpty() ? Map.of() : PartitionHead.all(writer);
+    Map<String, List<PartitionHead>> heads = PartitionHead.all(writer);
+    for (MergeTreeTable table : tables) {
+      if (table.name().equals(EVENTS)) {
+        sweepTable(table, unswept(table, heads, List.of()));
+      } else if (!stored.contains(table.name())) {
+        failures.attempt(table.name(), () -> sweepTable(table, unswept(table, heads, tables)));
+      }
+    }
+    // The sweep of the events adds rows to the users' tables.
+    Map<String, List<PartitionHead>> laterHeads = PartitionHead.all(writer);
+    for (MergeTreeTable table : tables) {
+      if (stored.contains(table.name())) {
+        List<PartitionHead> coveredHeads = covered.getOrDefault(table.name(), List.of());
+        failures.attempt(
+            table.name(),
+            () -> sweepUserTable(table, unswept(table, laterHeads, List.of()), coveredHeads));
+      }
+    }
+    swept.save();
+    return counts;
+  }
+
+  /** Brings the changes of this sweep, and of killed sweeps, to the users' computed tables. */
+  void refresh(boolean allRows) {
+    if (allRows || journal.hasNewErasures()) {
+      progress.accept("refreshing the users' tables");
+      journal.refreshOrEmpty();
+    } else {
+      journal.refreshIfDue();
+    }
+  }
+
+  /** Sweeps some events. It leaves a user's table that fails to the next sweep of all tables. */
+  void sweepEvents(Sql events) {
+    MergeTreeTable table = Objects.requireNonNull(MergeTreeTable.all(writer).get(EVENTS));
+    Sql partitions =
+        Sql.of("SELECT DISTINCT _partition_id FROM normalized_events WHERE ${events}")
+            .with("events", events);
+    for (String partition : writer.strings(partitions)) {
+      sweepEventRows(new SweptRows(table, partition, 0, events));
+    }
+    journal.refreshIfDue();
+  }
+
+  /** Returns each table that could not be swept, with the cause. */
+  List<String> failures() {
+    return failures.messages();
+  }
+
+  /**
+   * Returns the partitions that need a sweep, once all their rows up to the head are visible.
+   *
+   * @param sources the tables whose materialized views may write to this table
+   */
+  private List<PartitionHead> unswept(
+      MergeTreeTable table, Map<String, List<PartitionHead>> heads, List<MergeTreeTable> sources) {
+    List<PartitionHead> partitions =
+        heads.getOrDefault(table.name(), List.of()).stream()
+            .filter(head -> swept.firstUnsweptBlock(table, head) <= head.lastBlock())
+            .toList();
+    if (table.isReplicated() && !partitions.isEmpty()) {
+      Stream<MergeTreeTable> feeding = sources.stream().filter(MergeTreeTable::feedsViews);
+      Replicas.awaitRunningInserts(
+          writer, Stream.concat(Stream.of(table), feeding).map(MergeTreeTable::name).toList());
+    }
+    return partitions;
+  }
+
+  private void sweepTable(MergeTreeTable table, List<PartitionHead> partitions) {
+    for (PartitionHead partition : partitions) {
+      SweptRows rows = begin(table, partition);
+      if (!table.name().equals(EVENTS)) {
+        sweepRows(rows, events -> {});
+      } else if (!sweepEventRows(rows)) {
+        continue;
+      }
+      swept.markSwept(table, partition);
+      if (table.hasColumn("payload")) {
+        // A month of payloads takes long, so a restart must not repeat it.
+        swept.save();
+      }
+    }
+  }
+
+  private void sweepUserTable(
+      MergeTreeTable table, List<PartitionHead> partitions, List<PartitionHead> covered) {
+    for (PartitionHead partition : partitions) {
+      ErasureScope scope =
+          new UserTableScope(writer, scrubber, begin(table, partition), journal::beforeChange);
+      count(table, userTables.erase(table.name(), scope, journal::beforeChange));
+      covered.stream()
+          .filter(head -> head.id().equals(partition.id()))
+          .forEach(head -> swept.markSwept(table, head));
+    }
+  }
+
+  private SweptRows begin(MergeTreeTable table, PartitionHead partition) {
+    progress.accept("erasing in " + table.name() + ", partition " + partition.id());
+    return new SweptRows(table, partition.id(), swept.firstUnsweptBlock(table, partition));
+  }
+
+  /** Returns false if a user's table may still have texts from the removed payloads. */
+  private boolean sweepEventRows(SweptRows rows) {
+    sweepRows(rows, events -> userTables.beforePayloadRemoval(rows.partition(), events));
+    boolean isComplete = true;
+    for (String table : userTables.storedTables()) {
+      isComplete &=
+          failures.attempt(
+              table,
+              () -> userTables.afterPayloadRemoval(table, rows.partition(), journal::beforeChange));
+    }
+    return isComplete;
+  }
+
+  private void sweepRows(SweptRows rows, Consumer<Sql> beforeRemoval) {
+    try {
+      PartitionSweep sweep = new PartitionSweep(writer, scrubber, rows, /* bySpelling= */ false);
+      count(rows.table(), sweep.run(journal::beforeChange, beforeRemoval));
+    } catch (ClickHouseException e) {
+      String table = rows.table().name();
+      // A staging table vanishes when its rebuild or restore ends.
+      if (!StagingTables.isStaging(table) || !StagingTables.list(writer, table).isEmpty()) {
+        throw e;
+      }
+    }
+  }
+
+  private void count(MergeTreeTable table, long rows) {
+    if (rows > 0) {
+      counts.merge(table.name(), rows, Long::sum);
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the first failure of each table, so that a broken table stops no other table. */
+final class TableFailures {
+
+  private final Map<String, String> messages = new LinkedHashMap<>();
+
+  /** Runs a step, and returns whether it succeeded. Throws only if ClickHouse does not respond. */
+  boolean attempt(String table, Runnable step) {
+    try {
+      step.run();
+      return true;
+    } catch (HooklineException e) {
+      if (isOutage(e) || isOutage(e.getCause()) || Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      messages.putIfAbsent(table, "%s: %.500s".formatted(table, e.getMessage()));
+      return false;
+    }
+  }
+
+  /** Returns each failed table with its cause. */
+  List<String> messages() {
+    return List.copyOf(messages.values());
+  }
+
+  private static boolean isOutage(@Nullable Throwable failure) {
+    return failure instanceof ClickHouseException e && !e.isRejected();
+  }
+}

@@ -1,0 +1,50 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.ErasureScope;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Gives the owner of a user's table the rows of a sweep, and the means to find erased values. */
+final class UserTableScope implements ErasureScope {
+
+  private final ClickHouseClient writer;
+  private final Scrubber scrubber;
+  private final SweptRows rows;
+  private final Runnable beforeChange;
+  private final Map<String, FieldRole> roles = new HashMap<>();
+
+  UserTableScope(
+      ClickHouseClient writer, Scrubber scrubber, SweptRows rows, Runnable beforeChange) {
+    this.writer = writer;
+    this.scrubber = scrubber;
+    this.rows = rows;
+    this.beforeChange = beforeChange;
+  }
+
+  @Override
+  public String partition() {
+    return rows.partition();
+  }
+
+  @Override
+  public List<Sql> pages() {
+    return new PartitionSweep(writer, scrubber, rows, /* bySpelling= */ true).pageConditions();
+  }
+
+  @Override
+  public boolean matches(String source, String column, String value) {
+    FieldRole role = roles.computeIfAbsent(column, FieldRole::ofColumn);
+    return !scrubber.scrubEvent(source, value, role).equals(value);
+  }
+
+  @Override
+  public long replaceTexts(Sql condition) {
+    SweptRows selected =
+        new SweptRows(rows.table(), rows.partition(), rows.firstBlock(), condition);
+    return new PartitionSweep(writer, scrubber, selected, /* bySpelling= */ true)
+        .run(beforeChange, events -> {});
+  }
+}

@@ -1,0 +1,234 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.ErasureScope;
+import dev.hookline.tables.typed.TypedRowSearch.Cell;
+import dev.hookline.tables.typed.TypedRowSearch.Match;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Erases a person's rows in a typed table. Their texts become NULL, because they can identify the
+ * person without the name, as a street address does. A number becomes NULL only if it is an erased
+ * value itself. Columns marked {@code keep} stay, with placeholders in their texts. Idempotent.
+ *
+ * <p>A row whose event still has its payload is left alone, so that the two never differ.
+ */
+public final class TypedRowEraser {
+  /** The ids of one mutation must fit into one bound value, which is at most 128 KiB. */
+  private static final int MAX_IDS = 1_000;
+
+  private static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
+  private static final Pattern ERASABLE_TYPE = Pattern.compile("String|U?Int|Float|Decimal");
+
+  private static final String HAS_HASH = "hex(sipHash128(${row_key})) IN {hashes:Array(String)}";
+
+  private static final String ROWS_WITH_TEXTS =
+      """
+      SELECT DISTINCT hex(sipHash128(${row_key})) AS hash FROM ${table}
+      WHERE _partition_id = {partition:String} AND hash > {after:String}
+          AND arrayExists(text -> isNotNull(text), arrayConcat(${texts})) AND ${condition}
+      ORDER BY hash LIMIT {limit:UInt32}""";
+
+  private static final String HAS_ERASED_PAYLOAD =
+      """
+      (${row_key}) IN (
+          SELECT ${event_key} FROM normalized_events
+          WHERE _partition_id = {partition:String} AND ${sources} AND erased)""";
+
+  private static final String EVENTS_WITH_PAYLOAD =
+      """
+      SELECT hex(sipHash128(${event_key})) AS hash FROM normalized_events
+      WHERE _partition_id = {partition:String} AND ${sources} AND hash IN {hashes:Array(String)}
+      GROUP BY hash HAVING countIf(erased OR payload.null) = 0""";
+
+  /** Each replica runs a mutation by itself, so it must not read another table. */
+  private static final String UPDATE =
+      "ALTER TABLE ${table} UPDATE ${assignments} IN PARTITION ID {partition:String} WHERE ${rows} SETTINGS mutations_sync = 2";
+
+  /** A number is named by its {@link Cell}, because ClickHouse keeps the text of a mutation. */
+  private static final String IS_CELL =
+      "concat(hex(sipHash128(${row_key})), ':', toString(version), ':', toString(i)) IN {cells:Array(String)}";
+
+  /** A constant NULL would only set the flag, and {@code assumeNotNull} would read the number. */
+  private static final String WITHOUT_CELLS =
+      """
+      arrayMap((x, i) -> if(isNull(x) OR ${is_cell}, NULL, if(${is_cell}, defaultValueOfArgumentType(assumeNotNull(x)), assumeNotNull(x))),
+          ${values}, arrayEnumerate(${values}))""";
+
+  private final ClickHouseClient writer;
+  private final TypedTable table;
+  private final String partition;
+  private final Runnable beforeChange;
+  private final List<TypedColumn> columns;
+  private final TypedRowSearch search;
+
+  /** Works on one partition, and runs {@code beforeChange} before each mutation. */
+  public TypedRowEraser(
+      ClickHouseClient writer, TypedTable table, String partition, Runnable beforeChange) {
+    this.writer = writer;
+    this.table = table;
+    this.partition = partition;
+    this.beforeChange = beforeChange;
+    this.columns =
+        TypedTables.storedColumns(writer, table).stream()
+            .flatMap(name -> columnStoredAs(table, name).stream())
+            .filter(column -> ERASABLE_TYPE.matcher(column.type()).lookingAt())
+            .toList();
+    this.search = new TypedRowSearch(writer, table, columns);
+  }
+
+  /** Returns the column of a stored name, also for a text that the definition does not have. */
+  private static Optional<TypedColumn> columnStoredAs(TypedTable table, String name) {
+    TypedColumn text =
+        new TypedColumn(
+            name,
+            List.of(),
+            "String",
+            name.startsWith("array_"),
+            TypedColumn.UTC,
+            /* keep= */ false,
+            /* removed= */ true,
+            name);
+    return table.columns().stream()
+        .filter(column -> column.storedName().equals(name))
+        .findAny()
+        .or(() -> name.matches("(array_)?string_.*") ? Optional.of(text) : Optional.empty());
+  }
+
+  /** Clears the texts of the rows whose payload an erasure has removed. */
+  public void clearErased() {
+    clearTexts(Sql.of(HAS_ERASED_PAYLOAD));
+  }
+
+  /** Counts the rows with an erased value, and passes each value that may stay with its column. */
+  public long preview(ErasureScope scope, BiConsumer<String, String> remainders) {
+    return scope.pages().stream()
+        .mapToLong(page -> search.find(scope, page, remainders).size())
+        .sum();
+  }
+
+  /**
+   * Erases the rows that have an erased value, and returns how many have changed.
+   *
+   * @param warnings gets a line for each column that keeps such a value
+   */
+  public long erase(ErasureScope scope, Consumer<String> warnings) {
+    long changed = 0;
+    List<Match> batch = new ArrayList<>();
+    for (Sql page : scope.pages()) {
+      for (Match match : search.find(scope, page, (value, column) -> {})) {
+        batch.add(match);
+        if (batch.size() == MAX_IDS) {
+          changed += eraseBatch(scope, batch, warnings);
+          batch.clear();
+        }
+      }
+    }
+    return changed + (batch.isEmpty() ? 0 : eraseBatch(scope, batch, warnings));
+  }
+
+  private long eraseBatch(ErasureScope scope, List<Match> batch, Consumer<String> warnings) {
+    Set<String> withPayload =
+        Set.copyOf(
+            writer.strings(complete(Sql.of(EVENTS_WITH_PAYLOAD)).bind("hashes", hashes(batch))));
+    List<Match> matches = batch.stream().filter(row -> !withPayload.contains(row.hash())).toList();
+    Sql rows = complete(Sql.of(HAS_HASH)).bind("hashes", hashes(matches));
+    // The texts go first, because after the other steps nothing shows whose they are.
+    long changed = clearTexts(rows);
+    changed = Math.max(changed, scope.replaceTexts(rows));
+    Map<TypedColumn, List<Cell>> numbers =
+        matches.stream()
+            .flatMap(row -> row.numbers().stream())
+            .collect(Collectors.groupingBy(Cell::column));
+    numbers.forEach(
+        (column, cells) -> {
+          if (column.keep()) {
+            warnings.accept(
+                "%s.%s will still contain the erased number, because it is a key, a version or has 'keep: true'; only a String can hold a placeholder"
+                    .formatted(table.name(), column.name()));
+          } else {
+            clearNumbers(column, cells.stream().map(Cell::id).toList(), rows);
+          }
+        });
+    return Math.max(changed, matches.stream().filter(Match::losesNumber).count());
+  }
+
+  private long clearTexts(Sql condition) {
+    List<TypedColumn> texts =
+        columns.stream().filter(column -> TypedRowSearch.isText(column) && !column.keep()).toList();
+    if (texts.isEmpty()) {
+      return 0;
+    }
+    Sql nextRows =
+        complete(Sql.of(ROWS_WITH_TEXTS).with("condition", condition))
+            .with(
+                "texts",
+                texts.stream().map(TypedRowSearch::asArray).collect(Collectors.joining(", ")))
+            .bind("limit", MAX_IDS);
+    String assignments =
+        texts.stream()
+            .map(column -> column.storedName() + " = " + withoutText(column))
+            .collect(Collectors.joining(", "));
+    long changed = 0;
+    List<String> hashes = writer.strings(nextRows.bind("after", ""));
+    while (!hashes.isEmpty()) {
+      update(Sql.of(assignments), Sql.of(HAS_HASH).bind("hashes", hashes));
+      changed += hashes.size();
+      hashes = writer.strings(nextRows.bind("after", hashes.get(hashes.size() - 1)));
+    }
+    return changed;
+  }
+
+  private void clearNumbers(TypedColumn column, List<String> cells, Sql rows) {
+    Sql assignment =
+        Sql.of(column.storedName() + " = " + WITHOUT_CELLS + (column.array() ? "" : "[1]"))
+            .with("is_cell", IS_CELL)
+            .with("values", TypedRowSearch.asArray(column));
+    for (int start = 0; start < cells.size(); start += MAX_IDS) {
+      update(
+          assignment.bind("cells", cells.subList(start, Math.min(cells.size(), start + MAX_IDS))),
+          rows);
+    }
+  }
+
+  private void update(Sql assignments, Sql rows) {
+    beforeChange.run();
+    Replicas.mutate(
+        writer.withTimeout(MUTATION_TIMEOUT),
+        table.storedName(),
+        complete(Sql.of(UPDATE).with("assignments", assignments).with("rows", rows)));
+  }
+
+  private Sql complete(Sql statement) {
+    return statement
+        .with("table", table.storedName())
+        .with("row_key", table.rowKey())
+        .with("event_key", table.eventKey())
+        .with("sources", table.sourceCondition())
+        .bind("partition", partition);
+  }
+
+  private static List<String> hashes(List<Match> matches) {
+    return matches.stream().map(Match::hash).toList();
+  }
+
+  /** An array keeps its length, so that it still pairs up with the other arrays. */
+  private static String withoutText(TypedColumn column) {
+    return column.array()
+        ? "arrayMap(text -> nullIf(left(ifNull(text, ''), 0), ''), %s)"
+            .formatted(column.storedName())
+        : Literals.NULL_TEXT;
+  }
+}
