@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class OutboxCommand {
   private static final int MAX_LIMIT = 10_000;
+  private static final int MAX_BODY_CHARACTERS = 65_536;
 
   private final CliContext context;
 
@@ -98,7 +99,7 @@ public final class OutboxCommand {
       mixinStandardHelpOptions = true)
   void show(@Mixin Options options) {
     Terminal terminal = context.terminal(options.json);
-    ObjectNode message = withOutbox(options, outbox -> newestWithBody(outbox, options.selection()));
+    ObjectNode message = withOutbox(options, outbox -> newestWithBody(outbox, options));
     message.forEachEntry(
         (name, value) -> {
           if (value.isValueNode() && !value.isNull()) {
@@ -119,13 +120,34 @@ public final class OutboxCommand {
     terminal.result(message);
   }
 
-  private static ObjectNode newestWithBody(OutboxAdmin outbox, Selection selection) {
-    List<ObjectNode> messages = outbox.list(selection, 1);
+  private ObjectNode newestWithBody(OutboxAdmin outbox, Options options) {
+    List<ObjectNode> messages = outbox.list(options.selection(), 1);
     if (messages.isEmpty()) {
       throw HooklineException.checkFailed("no such message; see 'hookline outbox list'");
     }
     ObjectNode message = messages.get(0);
-    return message.put("body", masked(outbox.body(UUID.fromString(message.path("id").asText()))));
+    String body = outbox.body(UUID.fromString(message.path("id").asText()));
+    if (message.path("rule").asText().isEmpty() && !mayShowEvent(options, message, body)) {
+      return message.putNull("body");
+    }
+    return message.put(
+        "body", masked(body.substring(0, Math.min(body.length(), MAX_BODY_CHARACTERS))));
+  }
+
+  /** An erasure changes the messages of rules, but an event must keep its body until it is sent. */
+  private boolean mayShowEvent(Options options, ObjectNode event, String body) {
+    Terminal terminal = context.terminal(options.json);
+    // The subject is the event's identity, org:source:id.
+    String source = event.path("subject").asText().replaceFirst("[^:]*:([^:]*):.*", "$1");
+    try {
+      if (!options.installationOption.load(context).erasureFilter().isErased(source, body)) {
+        return true;
+      }
+      terminal.log("the body is hidden, because it names an erased person");
+    } catch (HooklineException e) {
+      terminal.log("the body is hidden, because the erasures cannot be read: " + e.getMessage());
+    }
+    return false;
   }
 
   @Command(

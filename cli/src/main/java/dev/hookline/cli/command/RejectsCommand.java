@@ -12,6 +12,7 @@ import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.maintenance.erasure.ErasureFilter;
 import dev.hookline.maintenance.rejects.RejectFilter;
 import dev.hookline.maintenance.rejects.RejectRow;
 import dev.hookline.maintenance.rejects.RejectTable;
@@ -87,12 +88,12 @@ public final class RejectsCommand {
     for (var field : result.properties()) {
       terminal.printLine("%-13s %s".formatted(field.getKey(), field.getValue().asText()));
     }
-    Optional<String> body = table.body(reject, installation.kafka());
+    Optional<String> body = table.body(reject, installation.kafka(), installation.erasureFilter());
     String text =
         body.orElse(
             reject.payloadExpired()
                 ? "no body: the worker's payloadRetention has deleted it"
-                : "no body: it was erased or is over 1 MiB, and Kafka does not have it");
+                : "no body: it was erased, or it is over 1 MiB and Kafka does not have it");
     if (!options.json) {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))
@@ -118,6 +119,7 @@ public final class RejectsCommand {
     RejectFilter filter = selection.explicitFilter();
     Installation installation = options.installationOption.load(context);
     RejectTable table = new RejectTable(installation.requireWriter(), terminal::log);
+    ErasureFilter erasures = installation.erasureFilter();
     List<String> replayed = new ArrayList<>();
     List<String> refused = new ArrayList<>();
     boolean jobRuns = new FlinkClient(installation.flink()).runningJob().value().isPresent();
@@ -133,7 +135,7 @@ public final class RejectsCommand {
       replay.run(
           filter,
           outcome -> {
-            terminal.printLine(outcome.id() + " " + outcome.text());
+            terminal.printLine(outcome.id() + " " + erasures.scrub(outcome.text()));
             (outcome.replayed() ? replayed : refused).add(outcome.id());
           });
     }

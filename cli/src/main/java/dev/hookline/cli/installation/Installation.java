@@ -17,6 +17,7 @@ import dev.hookline.config.Urls;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.maintenance.erasure.ErasureConfig;
+import dev.hookline.maintenance.erasure.ErasureFilter;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxEvents;
@@ -179,6 +180,11 @@ public record Installation(
   /** Returns the erasures for the caller to close, or fails if the writer's password is not set. */
   public ErasureService erasures() {
     return new ErasureService(requireWriter(), erasure, outbox);
+  }
+
+  /** Returns the filter for what a command prints from Kafka or from the outbox's events. */
+  public ErasureFilter erasureFilter() {
+    return new ErasureFilter(analyst(), erasure);
   }
 
   /** Returns the writer's client, or fails if its password is not set. */

@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -15,7 +22,9 @@ import dev.hookline.tables.typed.Shop;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EraseCommandIT {
 
   @RegisterExtension
-  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.CLICKHOUSE, ServerType.POSTGRES);
 
   @TempDir private Path home;
 
@@ -75,6 +85,38 @@ class EraseCommandIT {
 
     assertThat(shop.read("cents, email")).containsExactly("7 NULL");
     shop.drop();
+  }
+
+  @Test
+  void anEventInTheOutboxIsListedAndThenHidden() throws Exception {
+    install();
+    String url = STACK.postgres().endpoint();
+    Files.writeString(
+        home.resolve("installation.yaml"),
+        "outbox: {url: '" + url + "'}",
+        StandardOpenOption.APPEND);
+    byte[] body = "{\"phone\": 4477009}".getBytes(UTF_8);
+    EventIdentity identity = new EventIdentity("acme", "custom-shop", "1");
+    WebhookRecord event =
+        new WebhookRecord(
+            identity,
+            "",
+            "",
+            "paid",
+            ContentType.JSON,
+            Instant.ofEpochSecond(1),
+            ContentHash.of(body),
+            body);
+    try (OutboxDatabase outbox = new OutboxDatabase(OutboxConfig.at(url))) {
+      new Outbox(outbox).insert(List.of(Message.of(event)));
+      assertThat(run("outbox", "show").out()).contains("4477009");
+
+      assertThat(run("erase", "4477009", "--everywhere", "4477009", "--yes").out())
+          .contains("4477009 (in an event that waits in the outbox)");
+
+      assertThat(run("outbox", "show").out()).contains("custom-shop").doesNotContain("4477009");
+      outbox.update("TRUNCATE outbox");
+    }
   }
 
   private ClickHouseClient install() throws Exception {

@@ -14,6 +14,19 @@ import org.junit.jupiter.api.Test;
 class StaysErasedIT extends ImportingInstallation {
 
   @Test
+  void inARejectWhoseRecordKafkaStillHas() {
+    run(
+        """
+        INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source, event_id)
+        VALUES ('webhook-events', 0, 3, 'unreadable_payload', 'acme', 'github', 'a')""");
+    assertThat(hookline("rejects", "show", "0/3")).contains("abbott");
+
+    erase();
+
+    assertThat(hookline("rejects", "show", "0/3")).contains("erased").doesNotContain("abbott");
+  }
+
+  @Test
   void afterARecoveryFromAnOlderBackup() throws Exception {
     Backup backup = installation.backups().create(true);
     erase();

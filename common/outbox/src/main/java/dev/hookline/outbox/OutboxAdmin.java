@@ -135,14 +135,12 @@ public final class OutboxAdmin {
     return (ObjectNode) JSON.readTree(row.getString(1));
   }
 
-  /** The first 64 KiB of a message's body. */
+  /** The body of a message. */
   public String body(UUID id) {
     return String.join(
         "",
         database.query(
-            "SELECT substring(body FOR 65536) FROM outbox WHERE id = ?",
-            row -> new String(row.getBytes(1), UTF_8),
-            id));
+            "SELECT body FROM outbox WHERE id = ?", row -> new String(row.getBytes(1), UTF_8), id));
   }
 
   /**

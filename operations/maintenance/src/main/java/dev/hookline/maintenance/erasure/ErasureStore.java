@@ -50,6 +50,13 @@ final class ErasureStore {
     }
   }
 
+  /** Returns the erasures of the table and the file, and changes neither. */
+  Set<Erasure> readAll() {
+    Set<Erasure> erasures = new HashSet<>(readTable());
+    erasures.addAll(parse(read(LIST_FILE).orElse("").lines()));
+    return erasures;
+  }
+
   /** Adds erasures, copies missing erasures between the table and the file, and returns all. */
   Set<Erasure> synchronize(Collection<Erasure> added) {
     Set<Erasure> inTable = readTable();

@@ -12,6 +12,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
+import dev.hookline.maintenance.erasure.ErasureFilter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -139,12 +140,16 @@ public final class RejectTable {
     return clickHouse.strings(sql).stream().findFirst();
   }
 
-  /** Returns the body from the table, or else from Kafka; empty if it has expired or is gone. */
-  public Optional<String> body(RejectRow reject, KafkaConfig kafka) {
+  /**
+   * Returns the body from the table, or else from Kafka; empty if it is expired, erased or gone.
+   */
+  public Optional<String> body(RejectRow reject, KafkaConfig kafka, ErasureFilter erasures) {
     if (reject.payloadExpired()) {
       return Optional.empty();
     }
-    return payload(reject).or(() -> bodyInKafka(reject, kafka));
+    return payload(reject)
+        .or(() -> bodyInKafka(reject, kafka))
+        .filter(body -> !erasures.isErased(reject.source(), body));
   }
 
   private static Optional<String> bodyInKafka(RejectRow reject, KafkaConfig kafka) {
