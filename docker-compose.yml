@@ -197,7 +197,7 @@ services:
   # Creates tables and topics at every start, then ends.
   migrations:
     <<: *command
-    command: [migrate, --wait, "180"]
+    command: [migrate, --wait, "180", --ignore-table-errors]
     restart: on-failure
 
   # The commands: docker compose run --rm hookline audit

@@ -14,6 +14,7 @@ tests:
       - {series: hookline_pipeline_unauthorized_sources, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_unread_expiry_timestamp_seconds, values: _x15 518400x25}
       - {series: hookline_pipeline_job_blocked, values: 0x18 1 0 1x19}
+      - {series: hookline_pipeline_broken_tables, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_stalled_partitions, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_skipped_blocks, values: 0x20 2x20}
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
@@ -49,6 +50,7 @@ tests:
           - {labels: '{alertname="HooklineDeliveriesFail"}', value: 2}
           - {labels: '{alertname="HooklineSourceUnauthorized"}', value: 1}
           - {labels: '{alertname="HooklineJobStalled"}', value: 1}
+          - {labels: '{alertname="HooklineTableBroken"}', value: 1}
           - {labels: '{alertname="HooklinePartitionStalled"}', value: 1}
           - {labels: '{alertname="HooklineUnreadEventsExpire"}', value: 1}
           - {labels: '{alertname="HooklineBlockRejected"}', value: 1}

@@ -39,6 +39,14 @@ groups:
           summary: The job completes no checkpoints, so no new event is counted.
           runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
 
+      - alert: HooklineTableBroken
+        expr: hookline_pipeline_broken_tables > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: A typed table lacks rows, or a derived table does not refresh.
+          runbook: Run 'hookline status', which names the table and the repair.
+
       - alert: HooklinePartitionStalled
         expr: hookline_pipeline_stalled_partitions > 0
         for: 2m

@@ -42,7 +42,7 @@ spec:
       containers:
         - name: migrate
           {{- include "hookline.container" (list $ "cli" .Values.cli.resources) | nindent 10 }}
-          args: [migrate, --wait, "60"]
+          args: [migrate, --wait, "60", --ignore-table-errors]
           env:
             {{- include "hookline.env" (list $
                   "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD"

@@ -10,7 +10,6 @@ import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.status.WorkerProbe;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,12 +96,7 @@ final class StatusApi {
   private static List<String> staleDataWarnings(
       Status status, String org, PeopleVisibility people) {
     boolean withErrors = people == PeopleVisibility.VISIBLE;
-    List<String> warnings = new ArrayList<>(status.application().warnings(org, withErrors));
-    // The task's own text is not shown, because it may quote a payload.
-    if (status.hasIncompleteTypedTables()) {
-      warnings.add("A typed table lacks rows. 'hookline status' names it.");
-    }
-    return warnings;
+    return status.application().warnings(org, withErrors);
   }
 
   private static List<String> outagesWithoutErrors(Status status) {

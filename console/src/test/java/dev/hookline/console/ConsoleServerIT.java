@@ -13,7 +13,6 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -226,20 +225,6 @@ class ConsoleServerIT {
     assertThat(metricsAfterAudit("40, 20, false")).contains("audit_ok 0");
     assertThat(metricsAfterAudit("50, 21, true")).contains("audit_ok 0");
     assertThat(metricsAfterAudit("60, 20, true")).contains("audit_ok 1");
-  }
-
-  @Test
-  void aBrokenTypedTableIsAWarningWithoutItsError() throws IOException {
-    String tasks =
-        """
-        [{"name": "typed-tables", "state": "failing", "detail": "the typed table paid lacks rows: octocat"}]""";
-    try (StubServer worker = new StubServer().stub("/readyz", "ok").stub("/tasks", tasks)) {
-      start(Map.of("worker", worker.base().toString()));
-
-      assertThat(get("/api/pipeline", LOCAL))
-          .contains("A typed table lacks rows")
-          .doesNotContain("octocat");
-    }
   }
 
   private String metricsAfterAudit(String values) throws IOException {

@@ -7,7 +7,7 @@ import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -58,8 +58,8 @@ public final class ClickHouseTables {
   }
 
   /** Returns the user's own tables. */
-  public DerivedTableService own() {
-    return new DerivedTableService(writer(), line -> {});
+  public UserTableMigrator own() {
+    return new UserTableMigrator(writer(), line -> {});
   }
 
   ClickHouseClient writer() {

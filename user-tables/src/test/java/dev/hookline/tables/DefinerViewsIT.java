@@ -82,7 +82,7 @@ class DefinerViewsIT {
           "source: shop\nkey: [n]\ncolumns: {n: {path: n, type: Int64}}");
     }
     Files.writeString(folder.resolve("derived.sql"), "-- every: 1d\nSELECT org FROM v_events");
-    DerivedTableService tables = new DerivedTableService(migration, line -> {});
+    UserTableMigrator tables = new UserTableMigrator(migration, line -> {});
     assertThat(tables.apply(folder, "")).isTrue();
     // The view of a typed table in 0.4.0. Its upgrade must not depend on the file.
     migration.execute(

@@ -7,8 +7,11 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.outbox.OutboxEvents;
+import dev.hookline.tables.TableProgress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,13 +31,15 @@ final class AuditTask implements PeriodicTask {
 
   private final WorkerConfig config;
   private final Optional<AuditCheck> check;
+  private final Supplier<List<TableProgress>> tables;
   private @Nullable ContinuousAudit audit;
   private long lastSuccessNanos = System.nanoTime();
   private String error = "";
 
-  AuditTask(WorkerConfig config, Optional<AuditCheck> check) {
+  AuditTask(WorkerConfig config, Optional<AuditCheck> check, Supplier<List<TableProgress>> tables) {
     this.config = config;
     this.check = check;
+    this.tables = tables;
   }
 
   @Override
@@ -59,7 +64,7 @@ final class AuditTask implements PeriodicTask {
             new FlinkClient(config.flink()),
             config.requireWriter(),
             () -> OutboxEvents.mayExist(config.outbox()));
-    return new ContinuousAudit(connections, check, config.audit().interval());
+    return new ContinuousAudit(connections, check, tables, config.audit().interval());
   }
 
   private static void logFailure(AuditReport report) {

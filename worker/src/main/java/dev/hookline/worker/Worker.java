@@ -11,7 +11,7 @@ import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.server.HttpServers;
-import dev.hookline.status.WorkerProbe;
+import dev.hookline.tables.TableProgress;
 import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
@@ -34,8 +34,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
- *   <li>{@code typed-tables} copies values from new payloads ({@link TypedTablesTask}).
- *   <li>{@code derived-tables} keeps their refreshes going ({@link DerivedTablesTask}).
+ *   <li>{@code tables} keeps the typed and derived tables up to date ({@link UserTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
  *   <li>{@code delay} finds events that wait too long for the job ({@link DelayTask}).
@@ -57,6 +56,7 @@ public final class Worker implements AutoCloseable {
   private final Optional<OutboxDatabase> database;
   private final ConnectionTaskManager connections;
   private final Javalin server;
+  private volatile Optional<UserTablesTask> tables = Optional.empty();
 
   /** Starts every configured task, also while the servers that it needs are down. */
   public Worker(WorkerConfig config, Map<String, String> environment) {
@@ -85,7 +85,9 @@ public final class Worker implements AutoCloseable {
             () -> database.isPresent() && OutboxEvents.mayExist(database.get()),
             System::nanoTime);
     // The server starts first, so that no task is running if the port is taken.
-    server = new WorkerRoutes(this::tasks, plugin, report, backup, lag, delay).createServer(config);
+    server =
+        new WorkerRoutes(this::tasks, this::tableProgress, plugin, report, backup, lag, delay)
+            .createServer(config);
     HttpServers.start(server, "listen");
     if (config.clickhouse().writerPassword().isPresent()) {
       writingTasks.forEach(task -> start(task.name(), task.factory(), task.interval()));
@@ -105,25 +107,28 @@ public final class Worker implements AutoCloseable {
     start("connections", () -> connections, ConnectionTaskManager.POLL_INTERVAL);
   }
 
-  private static List<ScheduledTask> writingTasks(WorkerConfig config, WorkerPlugin plugin) {
+  private List<ScheduledTask> writingTasks(WorkerConfig config, WorkerPlugin plugin) {
     List<ScheduledTask> tasks = new ArrayList<>(plugin.tasks(config));
+    tasks.add(new ScheduledTask("tables", () -> newTablesTask(config), UserTablesTask.INTERVAL));
     tasks.add(
         new ScheduledTask(
-            WorkerProbe.TYPED_TABLES_TASK,
-            () -> new TypedTablesTask(config.requireWriter()),
-            TypedTablesTask.INTERVAL));
-    tasks.add(
-        new ScheduledTask(
-            "audit", () -> new AuditTask(config, plugin.auditCheck()), AuditTask.POLL_INTERVAL));
+            "audit",
+            () -> new AuditTask(config, plugin.auditCheck(), this::tableProgress),
+            AuditTask.POLL_INTERVAL));
     tasks.add(
         new ScheduledTask(
             "erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL));
-    tasks.add(
-        new ScheduledTask(
-            "derived-tables",
-            () -> new DerivedTablesTask(config.requireWriter()),
-            DerivedTablesTask.INTERVAL));
+
     return tasks;
+  }
+
+  private PeriodicTask newTablesTask(WorkerConfig config) {
+    tables = Optional.of(new UserTablesTask(config.requireWriter()));
+    return tables.get();
+  }
+
+  private List<TableProgress> tableProgress() {
+    return tables.map(UserTablesTask::progress).orElse(List.of());
   }
 
   private void reportOff(String name, String reason) {
@@ -149,7 +154,7 @@ public final class Worker implements AutoCloseable {
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {
     start(
         "rules",
-        () -> report.watch(new RuleRunner(config, new Outbox(outbox))),
+        () -> report.watch(new RuleRunner(config, new Outbox(outbox), this::tableProgress)),
         config.rulesInterval());
     start("cleanup", () -> new OutboxAdmin(outbox)::clean, CLEANUP_INTERVAL);
     config

@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.config.HostCheck;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;
+import dev.hookline.tables.TableProgress;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import java.util.List;
@@ -18,6 +19,7 @@ final class WorkerRoutes {
           "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.");
 
   private final Supplier<List<TaskStatus>> tasks;
+  private final Supplier<List<TableProgress>> tables;
   private final WorkerPlugin plugin;
   private final Optional<OutboxReport> outbox;
   private final Optional<BackupTask> backup;
@@ -26,12 +28,14 @@ final class WorkerRoutes {
 
   WorkerRoutes(
       Supplier<List<TaskStatus>> tasks,
+      Supplier<List<TableProgress>> tables,
       WorkerPlugin plugin,
       Optional<OutboxReport> outbox,
       Optional<BackupTask> backup,
       LagTask lag,
       DelayTask delay) {
     this.tasks = tasks;
+    this.tables = tables;
     this.plugin = plugin;
     this.outbox = outbox;
     this.backup = backup;
@@ -51,6 +55,7 @@ final class WorkerRoutes {
 
   private void addRoutes(JavalinConfig javalin) {
     javalin.routes.get("/tasks", request -> request.json(tasks.get()));
+    javalin.routes.get("/tables", request -> request.json(tables.get()));
     javalin.routes.get("/unread-expiry", request -> request.result(lag.expiry()));
     javalin.routes.get("/delay", request -> request.result(delay.delay()));
     javalin.routes.get("/stalled-partitions", request -> request.result(delay.stalled()));

@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -178,7 +179,7 @@ public final class ChaosStack implements AutoCloseable {
         Settings.of(
             TypedTableFile.class, Map.of("source", ChaosWorkload.BATCH_SOURCE, "columns", columns));
     new TypedTableMigrator(sql(MigrationSettings.MIGRATION, Password.MIGRATION), "", line -> {})
-        .apply("payments", payments);
+        .apply("payments", payments, Path.of("chaos/payments.yaml"));
     Ledger.create(sql());
     MergeBlocker.apply(sql());
     new BreakableView(sql()).create();

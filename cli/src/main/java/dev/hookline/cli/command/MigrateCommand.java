@@ -24,7 +24,11 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description = "Migrate the schema, create the topics, and apply conf/tables.",
-    footer = {"", "The fields of --json: done[]."})
+    footer = {
+      "",
+      "The fields of --json: done[].",
+      "Exit code 1: a file in conf/tables has an error, or a change has broken a derived table. Everything else was applied."
+    })
 public final class MigrateCommand extends JsonCommand {
 
   @Option(
@@ -32,6 +36,12 @@ public final class MigrateCommand extends JsonCommand {
       paramLabel = "SECONDS",
       description = "How long to wait for ClickHouse and Kafka to respond. Default: 0.")
   private long wait;
+
+  @Option(
+      names = "--ignore-table-errors",
+      description =
+          "Exit with 0 despite errors in conf/tables, so that they do not stop a deployment.")
+  private boolean ignoresTableErrors;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -42,6 +52,7 @@ public final class MigrateCommand extends JsonCommand {
     Installation installation = loadInstallation();
     List<String> problems = new ArrayList<>();
     List<String> done = new ArrayList<>();
+    boolean hasAllTables = true;
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
         URI clickHouse = installation.clickhouse().url();
@@ -56,7 +67,7 @@ public final class MigrateCommand extends JsonCommand {
       problems.addAll(TopicSetup.check(installation.kafka(), installation.sync()));
       if (problems.isEmpty()) {
         done.addAll(InstallationMigrator.apply(installation).changes());
-        installation.applyDerivedTables(done::add);
+        hasAllTables = installation.applyTables(done::add);
       }
     }
     if (!problems.isEmpty()) {
@@ -70,7 +81,7 @@ public final class MigrateCommand extends JsonCommand {
     }
     terminal.log("the folder of the derived tables is " + installation.tables());
     terminal.result(object("done", done));
-    return ExitCode.OK;
+    return hasAllTables || ignoresTableErrors ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
   private void await(String server, Supplier<Health> check, Progress progress)

@@ -7,12 +7,16 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
+import dev.hookline.tables.UserTables;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -20,11 +24,11 @@ import picocli.CommandLine.Option;
 /** {@code hookline rebuild}. */
 @Command(
     name = "rebuild",
-    description = "Rebuild objects, such as pull requests, from the stored payloads.",
+    description = "Rebuild the objects and the typed tables from the stored payloads.",
     footer = {
       "",
       "Run this after an upgrade that changes how a provider's payloads are read, or if"
-          + " the audit reports object_difference. The job must be running, and must have the"
+          + " the audit reports object_difference or table_difference. The job must be running, and must have the"
           + " same version as this command. If the command is interrupted, run it again.",
       "The fields of --json: events, without_payload, unreadable, corrected, events_per_second.",
       "Exit code 0: done; 1: done, but some payloads are unreadable; 2: incomplete."
@@ -45,6 +49,7 @@ public final class RebuildCommand extends JsonCommand {
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
     RebuildResult result;
+    List<String> unfilledTables;
     try (Progress progress = terminal.progress("rebuild");
         ErasureService erasures = installation.erasures()) {
       JobBarrier job =
@@ -54,6 +59,8 @@ public final class RebuildCommand extends JsonCommand {
               Sleeper.SYSTEM,
               progress::setStep);
       result = Rebuild.run(installation.requireWriter(), job, progress::setStep);
+      progress.setStep("the typed tables");
+      unfilledTables = rebuildTables(installation, terminal);
       erasures.sweepNew(progress::setStep);
     }
     terminal.print(
@@ -83,6 +90,22 @@ public final class RebuildCommand extends JsonCommand {
             .put("unreadable", result.unreadable())
             .put("corrected", result.corrected())
             .put("events_per_second", result.eventsPerSecond()));
+    if (!unfilledTables.isEmpty()) {
+      throw HooklineException.error(String.join("; ", unfilledTables));
+    }
     return result.unreadable() == 0 ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  /** Returns a message for each table that still lacks rows. */
+  private static List<String> rebuildTables(Installation installation, Terminal terminal) {
+    UserTables tables = new UserTables(installation.requireWriter());
+    List<String> unfilled = new ArrayList<>(tables.fill());
+    unfilled.addAll(tables.findLostRows());
+    long corrected = tables.correctValues();
+    if (corrected > 0) {
+      terminal.print("corrected " + Numbers.count(corrected, "row") + " of the typed tables");
+    }
+    tables.refresh(terminal::log);
+    return unfilled;
   }
 }

@@ -96,7 +96,7 @@ public final class RecoverCommand extends JsonCommand {
     confirm(terminal, backup);
     // The recovery fills the typed tables that exist. A restore would create one on one replica
     // only.
-    installation.applyDerivedTables(line -> {});
+    installation.applyTables(line -> {});
     AuditPrinter audit = new AuditPrinter(terminal::print);
     RecoveryResult result;
     boolean hasAllTables;
@@ -118,7 +118,7 @@ public final class RecoverCommand extends JsonCommand {
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore, acceptsLoss, terminal::print, audit::printEvents);
-      hasAllTables = installation.applyDerivedTables(terminal::log);
+      hasAllTables = installation.applyTables(terminal::log);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
@@ -132,7 +132,7 @@ public final class RecoverCommand extends JsonCommand {
   /**
    * Returns the exit code of a recovery that has run all its steps.
    *
-   * @throws HooklineException if a table is missing or lacks rows, which the audit does not check
+   * @throws HooklineException if a table is missing or lacks rows
    */
   static int exitCode(RecoveryResult result, boolean hasAllTables) {
     if (!result.unfilledTables().isEmpty()) {

@@ -27,7 +27,7 @@ import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.status.Component;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,16 +222,15 @@ public record Installation(
   }
 
   /**
-   * Applies the files of the derived tables. It waits 30 s for each table's first refresh.
+   * Applies the files of the users' tables. It waits up to 30 s for the first rows of each table.
    *
    * @return false if it has reported an error
    */
-  public boolean applyDerivedTables(Consumer<String> report) {
+  public boolean applyTables(Consumer<String> report) {
     return migrationClient()
         .map(
             client ->
-                new DerivedTableService(client, report)
-                    .apply(tables, clickhouse.cluster.orElse("")))
+                new UserTableMigrator(client, report).apply(tables, clickhouse.cluster.orElse("")))
         .orElse(true);
   }
 

@@ -7,6 +7,7 @@ import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableComparison;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,7 @@ class AuditPrinterTest {
         new AuditReport.Aggregates(8, 0, 0),
         new AuditReport.Aggregates(8, 0, differing),
         new AuditReport.Objects(0, 0, 0),
+        TableComparison.NONE,
         application,
         List.of());
   }

@@ -17,7 +17,7 @@ import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.typed.Shop;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class EraseCommandIT {
     Files.writeString(tables.resolve("orders.yaml"), Shop.FILE);
     Shop shop = new Shop(writer, tables);
     shop.store("e1", "{\"cents\": 7, \"email\": \"al@example.com\"}");
-    new DerivedTableService(writer, line -> {}).apply(tables, "");
+    new UserTableMigrator(writer, line -> {}).apply(tables, "");
     String pushers = "SELECT * FROM " + writer.database() + "_own.pushers";
     assertThat(writer.text(pushers, "TSV")).isEqualTo("ada\tal@example.com\n");
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.recovery.RecoveryResult;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +29,7 @@ class RecoverCommandIT extends ImportingInstallation {
     Files.writeString(
         Files.createDirectory(home.resolve("tables")).resolve("actions.yaml"),
         "source: github\ncolumns: {action: {path: action, type: String}}");
-    new DerivedTableService(writer(), line -> {}).apply(home.resolve("tables"), "");
+    new UserTableMigrator(writer(), line -> {}).apply(home.resolve("tables"), "");
     try {
       run("TRUNCATE TABLE typed_actions");
       run("ALTER TABLE typed_actions ADD CONSTRAINT broken CHECK NOT readable");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -15,6 +17,7 @@ import dev.hookline.status.RecoveryState;
 import dev.hookline.status.Status;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -113,7 +116,32 @@ class InstallationMigratorIT {
     assertThat(status.problems()).anyMatch(line -> line.contains("recover --backup"));
   }
 
+  @Test
+  void anInvalidFileFailsMigrateButNoDeployment(@TempDir Path home) throws Exception {
+    Path file = Files.copy(Installations.FILE, home.resolve("installation.yaml"));
+    Files.writeString(
+        Files.createDirectory(home.resolve("tables")).resolve("bad.yaml"), "source: shop");
+    Map<String, String> environment = environment("tables.");
+    environment.put("HOOKLINE_INSTALLATION", file.toString());
+
+    CommandRun strict = CommandRun.of(home, environment, "migrate");
+    assertThat(strict.exitCode()).as(strict.err()).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(strict.out()).contains("bad.yaml");
+    assertThat(CommandRun.of(home, environment, "migrate", "--ignore-table-errors").exitCode())
+        .isZero();
+    for (String deployment :
+        List.of("docker-compose.yml", "deploy/helm/hookline/templates/migrate.yaml")) {
+      assertThat(Path.of(System.getProperty("hookline.root"), deployment))
+          .content()
+          .contains("--ignore-table-errors]");
+    }
+  }
+
   private Installation withPrefix(String prefix) {
+    return Installations.of(environment(prefix));
+  }
+
+  private Map<String, String> environment(String prefix) {
     Map<String, String> environment = new HashMap<>();
     environment.put("HOOKLINE_KAFKA", STACK.kafka().bootstrapServers());
     environment.put("HOOKLINE_KAFKA_PREFIX", prefix);
@@ -127,6 +155,6 @@ class InstallationMigratorIT {
             Password.ANALYST)) {
       environment.put("HOOKLINE_" + user.name() + "_PASSWORD", clickHouse.passwordOf(user));
     }
-    return Installations.of(environment);
+    return environment;
   }
 }

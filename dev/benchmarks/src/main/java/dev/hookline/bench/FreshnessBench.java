@@ -11,6 +11,7 @@ import dev.hookline.standalone.supervisor.Supervisor;
 import dev.hookline.tables.typed.TypedTableFile;
 import dev.hookline.tables.typed.TypedTableMigrator;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -93,7 +94,7 @@ public final class FreshnessBench extends Benchmark {
               "columns",
               Map.of("id", Map.of("path", "repository.id", "type", "Int64")));
       new TypedTableMigrator(client, "", this::progress)
-          .apply("stars", Settings.of(TypedTableFile.class, file));
+          .apply("stars", Settings.of(TypedTableFile.class, file), Path.of("bench/stars.yaml"));
       report.add("v_events: median, s", percentile(measure(stack, VISIBLE_EVENTS), 50));
       report.atMost("typed table: median, s", percentile(measure(stack, TYPED_EVENTS), 50), 5);
     }

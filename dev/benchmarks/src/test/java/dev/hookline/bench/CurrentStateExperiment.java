@@ -8,7 +8,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTableFiller;
@@ -135,7 +135,7 @@ class CurrentStateExperiment {
 
   private void create(String name, String yaml) throws IOException {
     Files.writeString(tables.resolve(name + ".yaml"), yaml);
-    assertThat(new DerivedTableService(client, System.out::println).apply(tables, "")).isTrue();
+    assertThat(new UserTableMigrator(client, System.out::println).apply(tables, "")).isTrue();
   }
 
   private double fill(String name) {

@@ -7,7 +7,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTableFiller;
 import dev.hookline.tables.typed.TypedTables;
@@ -75,7 +75,7 @@ class TypedTablesExperiment {
           new ClickHouseClient(url, server.user(), server.password(), "hookline")
               .withTimeout(TIMEOUT);
       Files.writeString(tables.resolve("payments.yaml"), TABLE);
-      new DerivedTableService(client, System.out::println).apply(tables, "");
+      new UserTableMigrator(client, System.out::println).apply(tables, "");
       client.execute(Sql.of("SYSTEM STOP MERGES"));
       compareHistories(/* withTimes= */ false);
       compareHistories(/* withTimes= */ true);

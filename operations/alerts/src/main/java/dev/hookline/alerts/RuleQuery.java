@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.QueryWords;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.clients.progress.UpdateInProgressException;

@@ -12,6 +12,7 @@ import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
+import dev.hookline.tables.TableComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Compares Kafka with ClickHouse. The audit takes the topic's current offset ranges, reads their
  * records and waits until the job has processed them. Then it recounts the aggregates and compares
- * the rows with the records. Last comes the application's {@link AuditCheck}, if there is one.
+ * the rows with the records. Last come the users' tables and the application's {@link AuditCheck}.
  */
 public final class Audit {
 
@@ -118,18 +119,18 @@ public final class Audit {
     try {
       WaitBudget waits = new WaitBudget(timeout, sleeper);
       EventsResult events = auditEvents(waits);
-      if (check.isEmpty()) {
-        return events.report();
-      }
       if (!events.report().settled()) {
-        return events.report().with(check.get().skipped(), List.of());
+        return events.report().withSkipped(check);
       }
-      beforeCheck.accept(events.report());
-      AuditCheck.Result result =
-          check
-              .get()
-              .run(new AuditCheck.Request(clickHouse, events.settledAt(), waits, 0, progress));
-      return events.report().with(result, timedOut(result.unsettled(), "final"));
+      progress.accept("comparing the typed tables");
+      AuditReport report = new TableAudit(clickHouse).compareAll(events.report(), waits);
+      if (check.isEmpty()) {
+        return report;
+      }
+      beforeCheck.accept(report);
+      var request = new AuditCheck.Request(clickHouse, events.settledAt(), waits, 0, progress);
+      AuditCheck.Result result = check.get().run(request);
+      return report.with(result, timedOut(result.unsettled(), "final"));
     } catch (HooklineException e) {
       // a rejected query says nothing about the events, so the exit code must not be 1
       throw HooklineException.error(e.getMessage(), e);
@@ -244,6 +245,7 @@ public final class Audit {
             hours.counts(),
             view.counts(),
             AuditReport.Objects.of(objects),
+            TableComparison.NONE,
             Optional.empty(),
             examples);
     return new EventsResult(report, settledAt);

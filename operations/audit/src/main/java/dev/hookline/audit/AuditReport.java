@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableComparison;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of v_events_by_hour, which a materialized view fills
  * @param objects from the comparison of the tables of objects with the events
+ * @param tables from the comparison of the users' tables with the events
  * @param application from the application's check; empty without an application
  * @param examples a few examples for each failed field
  */
@@ -32,6 +34,7 @@ public record AuditReport(
     Aggregates aggregates,
     Aggregates views,
     Objects objects,
+    TableComparison tables,
     Optional<AuditCheck.Result> application,
     List<Example> examples) {
 
@@ -49,6 +52,10 @@ public record AuditReport(
 
     /** Does not extend the audited time range. */
     public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
+
+    Coverage until(Instant time) {
+      return new Coverage(startedAt, Optional.of(time), continuous, afterGap);
+    }
   }
 
   /**
@@ -102,8 +109,14 @@ public record AuditReport(
         new Aggregates(0, 0, 0),
         new Aggregates(0, 0, 0),
         new Objects(0, 0, 0),
+        TableComparison.NONE,
         Optional.empty(),
         List.of());
+  }
+
+  /** Returns this report for an audit that did not run the application's check, if there is one. */
+  AuditReport withSkipped(Optional<AuditCheck> check) {
+    return check.map(present -> with(present.skipped(), List.of())).orElse(this);
   }
 
   /** Returns this report with the result of the application's check, and its timeout, if any. */
@@ -120,6 +133,7 @@ public record AuditReport(
         aggregates,
         views,
         objects,
+        tables,
         Optional.of(result),
         all);
   }
@@ -136,7 +150,35 @@ public record AuditReport(
     List<Example> explained = new ArrayList<>(examples);
     explained.add(0, new Example("lost", losses.summary()));
     return new AuditReport(
-        settled, since, offsets, coverage, all, aggregates, views, objects, application, explained);
+        settled,
+        since,
+        offsets,
+        coverage,
+        all,
+        aggregates,
+        views,
+        objects,
+        tables,
+        application,
+        explained);
+  }
+
+  /** Returns this report with the comparison of the users' tables, and what both cover together. */
+  AuditReport with(TableComparison compared, Coverage covered) {
+    List<Example> all = new ArrayList<>(examples);
+    compared.examples().forEach(detail -> all.add(new Example("table_difference", detail)));
+    return new AuditReport(
+        settled,
+        since,
+        offsets,
+        covered,
+        findings,
+        aggregates,
+        views,
+        objects,
+        compared,
+        application,
+        all);
   }
 
   /** The result of the audit. */
@@ -177,6 +219,7 @@ public record AuditReport(
     addIf(failed, "aggregate_difference", aggregates.differing());
     addIf(failed, "view_difference", views.differing());
     addIf(failed, "object_difference", objects.differing());
+    addIf(failed, "table_difference", tables.differing());
     application
         .map(AuditCheck.Result::differing)
         .ifPresent(count -> addIf(failed, count.field(), count.value()));
@@ -218,6 +261,8 @@ public record AuditReport(
     json.put("aggregate_difference", aggregates.differing());
     json.put("view_cells", views.cells());
     json.put("view_difference", views.differing());
+    json.put("table_rows", tables.rows());
+    json.put("table_difference", tables.differing());
     json.put("object_rows", objects.rows());
     json.put("object_difference", objects.differing());
     json.put("unverified_objects", objects.unverified());

@@ -11,6 +11,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.EndMarkers;
 import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Audits the records that the job has committed since the last passed audit, and stores the result.
@@ -62,6 +64,7 @@ public final class ContinuousAudit implements AutoCloseable {
 
   private final Connections connections;
   private final Optional<AuditCheck> check;
+  private final Supplier<List<TableProgress>> tables;
   private final Duration interval;
   private final int maxRecords;
   private final Sleeper sleeper;
@@ -75,26 +78,36 @@ public final class ContinuousAudit implements AutoCloseable {
   private boolean hasBacklog;
   private boolean differedBefore;
 
+  /** Whether a table that lagged has kept the last audit from advancing the time. */
+  private boolean awaitsTables;
+
   /**
    * Opens a Kafka consumer.
    *
    * @param connections with the writer's ClickHouse client
    * @param check the application's check of a sample, which must be cheap
+   * @param tables the progress of the users' tables
    * @param interval from the end of one audit to the next
    */
-  public ContinuousAudit(Connections connections, Optional<AuditCheck> check, Duration interval) {
-    this(connections, check, interval, MAX_RECORDS, Sleeper.SYSTEM);
+  public ContinuousAudit(
+      Connections connections,
+      Optional<AuditCheck> check,
+      Supplier<List<TableProgress>> tables,
+      Duration interval) {
+    this(connections, check, tables, interval, MAX_RECORDS, Sleeper.SYSTEM);
   }
 
   ContinuousAudit(
       Connections connections,
       Optional<AuditCheck> check,
+      Supplier<List<TableProgress>> tables,
       Duration interval,
       int maxRecords,
       Sleeper sleeper) {
     this.connections =
         connections.with(connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
     this.check = check;
+    this.tables = tables;
     this.interval = interval;
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
@@ -129,6 +142,7 @@ public final class ContinuousAudit implements AutoCloseable {
                 && (hasBacklog
                     || differedBefore
                     || canClaimFirstTime
+                    || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))
                     || missingRows.anyIn(log, inserted)));
     if (!due) {
       return Optional.empty();
@@ -148,6 +162,12 @@ public final class ContinuousAudit implements AutoCloseable {
     AuditReport report =
         new IncrementalAudit(connections, check, sleeper)
             .run(log, offsets, coverage, history.passed());
+    if (report.passed() && losses.events() == 0) {
+      report =
+          new TableAudit(clickHouse)
+              .compareNew(report, tables, coverage.until(position.completeUntil()), sleeper);
+    }
+    awaitsTables = !report.coverage().equals(coverage);
     hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
     return store(report.withLosses(losses));
   }

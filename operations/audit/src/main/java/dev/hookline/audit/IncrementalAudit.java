@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.tables.TableComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,8 +63,7 @@ final class IncrementalAudit {
       WebhookLog log, OffsetRanges offsets, AuditReport.Coverage coverage, long rotation)
       throws InterruptedException {
     if (offsets.size() == 0) {
-      AuditReport empty = AuditReport.empty(offsets, coverage);
-      return check.map(present -> empty.with(present.skipped(), List.of())).orElse(empty);
+      return AuditReport.empty(offsets, coverage).withSkipped(check);
     }
     Optional<AuditCheck.Result> application = settleAndCheck(log, offsets, rotation);
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
@@ -95,6 +95,7 @@ final class IncrementalAudit {
             hours.counts(),
             view.counts(),
             AuditReport.Objects.of(objects),
+            TableComparison.NONE,
             Optional.empty(),
             examples);
     return application.map(result -> events.with(result, List.of())).orElse(events);

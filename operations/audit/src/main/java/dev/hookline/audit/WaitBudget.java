@@ -2,6 +2,8 @@ package dev.hookline.audit;
 
 import dev.hookline.clients.Sleeper;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The deadline that all waits of one audit share. Its clock stops between the waits, because the
@@ -22,6 +24,15 @@ public final class WaitBudget {
   public WaitBudget(Duration total, Sleeper sleeper) {
     this.remaining = total;
     this.sleeper = sleeper;
+  }
+
+  /** Sleeps, but not beyond the deadline, and returns whether any time is left. */
+  boolean sleep(Duration time) throws InterruptedException {
+    return spend(
+        (timeout, clock) -> {
+          clock.sleep(Collections.min(List.of(time, timeout)));
+          return timeout.compareTo(time) > 0;
+        });
   }
 
   /** Runs a wait with the time that the earlier waits have left. */

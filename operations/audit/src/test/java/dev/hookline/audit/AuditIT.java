@@ -8,6 +8,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.tables.TableComparison;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +39,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.passed()).isTrue();
     assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
         .isEqualTo(
-            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'examples':[]}"
+            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'table_rows':0,'table_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'examples':[]}"
                 .replace('\'', '"'));
   }
 
@@ -227,6 +228,7 @@ class AuditIT extends AuditedLog {
             new AuditReport.Aggregates(1, 2, 0),
             new AuditReport.Aggregates(3, 0, 0),
             new AuditReport.Objects(4, 0, 5),
+            TableComparison.NONE,
             Optional.empty(),
             List.of(new AuditReport.Example("lost", "it's the event at partition 0, offset 3")));
 

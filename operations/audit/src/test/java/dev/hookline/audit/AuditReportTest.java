@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.tables.TableComparison;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,8 @@ class AuditReportTest {
             "aggregate_difference",
             "view_cells",
             "view_difference",
+            "table_rows",
+            "table_difference",
             "object_rows",
             "object_difference",
             "unverified_objects",
@@ -122,6 +125,7 @@ class AuditReportTest {
         new AuditReport.Aggregates(8, 0, differing),
         views,
         new AuditReport.Objects(7, differingObjects, 2),
+        TableComparison.NONE,
         Optional.empty(),
         List.of(new AuditReport.Example("lost", "x")));
   }

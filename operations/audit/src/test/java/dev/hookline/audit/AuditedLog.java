@@ -239,7 +239,8 @@ public abstract class AuditedLog {
       ClickHouseClient client, Optional<AuditCheck> check, Duration interval, int maxRecords) {
     Connections others = connections(STACK.clickHouse().httpUrl());
     Connections connections = new Connections(others.kafka(), others.flink(), client);
-    return new ContinuousAudit(connections, check, interval, maxRecords, new FakeSleeper());
+    return new ContinuousAudit(
+        connections, check, List::of, interval, maxRecords, new FakeSleeper());
   }
 
   protected static URI flinkAddress() {

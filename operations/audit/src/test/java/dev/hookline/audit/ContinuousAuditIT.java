@@ -11,14 +11,22 @@ import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ContinuousAuditIT extends AuditedLog {
 
@@ -74,13 +82,57 @@ class ContinuousAuditIT extends AuditedLog {
     Connections others = connections(STACK.clickHouse().httpUrl());
     Connections waiting = new Connections(others.kafka(), others.flink(), writer(), () -> true);
     try (ContinuousAudit audit =
-        new ContinuousAudit(waiting, Optional.empty(), Duration.ZERO, 100, new FakeSleeper())) {
+        new ContinuousAudit(
+            waiting, Optional.empty(), List::of, Duration.ZERO, 100, new FakeSleeper())) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
     }
     Audit manual =
         new Audit(
             waiting, Optional.empty(), Optional.empty(), TIMEOUT, new FakeSleeper(), step -> {});
     assertThat(manual.run().coverage().completeUntil()).contains(Instant.EPOCH);
+  }
+
+  @Test
+  void theAuditedTimeCoversTheTypedTables(@TempDir Path folder) throws Exception {
+    Files.writeString(
+        folder.resolve("actions.yaml"),
+        "source: github\ncolumns: {action: {path: action, type: String}}");
+    new UserTableMigrator(writer(), line -> {}).apply(folder, "");
+    TableUpdater updater = new TableUpdater(writer(), Runnable::run);
+    AtomicBoolean isFilling = new AtomicBoolean();
+    Supplier<List<TableProgress>> progress =
+        () -> {
+          if (isFilling.get()) {
+            updater.poll();
+          }
+          return updater.progress();
+        };
+    Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
+    try (ContinuousAudit audit =
+        new ContinuousAudit(
+            connections, Optional.empty(), progress, NEVER_DUE, 100, new FakeSleeper())) {
+      assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
+      assertThat(status().problems()).anyMatch(line -> line.contains("audited_own.actions"));
+      isFilling.set(true);
+      assertThat(audit.poll().orElseThrow().coverage().completeUntil().orElseThrow())
+          .isAfter(Instant.EPOCH);
+
+      run("DELETE FROM typed_actions WHERE event_id = 'b'");
+      run(
+          "INSERT INTO typed_actions SELECT * REPLACE ('x' AS string_action) FROM typed_actions WHERE event_id = 'c'");
+      run("TRUNCATE TABLE audits");
+      audit.poll(); // only a repeated difference is stored
+      assertThat(audit.poll().orElseThrow().failedFields()).containsExactly("table_difference");
+      assertThat(audit(TIMEOUT).tables())
+          .extracting("rows", "missing", "wrong")
+          .containsExactly(4L, 1L, 1L);
+      assertThat(audit(Optional.of(afterB), TIMEOUT).tables())
+          .extracting("rows", "missing", "wrong")
+          .containsExactly(2L, 0L, 1L);
+    } finally {
+      run("DROP TABLE typed_actions SYNC");
+      run("DROP DATABASE audited_own SYNC");
+    }
   }
 
   @Test

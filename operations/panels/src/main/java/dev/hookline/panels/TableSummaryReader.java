@@ -57,7 +57,7 @@ public final class TableSummaryReader {
 
   private final ClickHouseClient clickhouse;
 
-  /** Creates a reader. The analyst's grants are enough. */
+  /** Creates a reader. It needs the auditor's client. */
   public TableSummaryReader(ClickHouseClient clickhouse) {
     this.clickhouse = clickhouse;
   }

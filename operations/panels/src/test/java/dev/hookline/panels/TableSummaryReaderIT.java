@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,9 +32,9 @@ class TableSummaryReaderIT {
   @BeforeAll
   static void createTables(@TempDir Path folder) throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    summaries = new TableSummaryReader(database.analyst());
-    DerivedTableService tables =
-        new DerivedTableService(
+    summaries = new TableSummaryReader(database.writer());
+    UserTableMigrator tables =
+        new UserTableMigrator(
             database.writer(), line -> assertThat(line).doesNotStartWith("error"));
     run(
         """

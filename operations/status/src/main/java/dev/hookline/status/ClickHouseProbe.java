@@ -12,7 +12,6 @@ import dev.hookline.status.Observation.Fault;
 import dev.hookline.status.Observation.LostFiles;
 import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Observation.RefusalWarning;
-import dev.hookline.status.Observation.ViewWarning;
 import dev.hookline.status.Observation.Warning;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,13 +55,6 @@ final class ClickHouseProbe {
 
   private record QuietSource(String org, String source, String last) {}
 
-  /** Selects only the name of each error, because its message can quote a payload. */
-  private static final String FAILED_REFRESHES =
-      """
-      SELECT database || '.' || view || ' (' || extract(exception, '(?s).*[(]([A-Z_]{4,})[)]') || ')'
-      FROM system.view_refreshes
-      WHERE database = currentDatabase() || '_own' AND exception != '' AND NOT startsWith(view, '_')""";
-
   private record Stored(
       long rows,
       long age,
@@ -93,7 +85,7 @@ final class ClickHouseProbe {
           .warnings(ApplicationProgress.ALL_ORGANISATIONS, /* withErrors= */ true)
           .forEach(text -> found.add(new Warning(text)));
       found.addAll(unauthorizedSources(clickHouse, gatewaySettings));
-      found.addAll(failedRefreshes(clickHouse));
+
       found.add(new ComponentHealth(Component.CLICKHOUSE, Health.UP));
     } catch (ClickHouseException e) {
       String problem = e.getMessage();
@@ -150,17 +142,6 @@ final class ClickHouseProbe {
     }
     found.add(new Measurement(Figure.UNAUTHORIZED_SOURCES, found.size()));
     return found;
-  }
-
-  private static List<ViewWarning> failedRefreshes(ClickHouseClient clickHouse) {
-    try {
-      return clickHouse.strings(Sql.of(FAILED_REFRESHES)).stream()
-          .map(
-              name -> new ViewWarning("the refresh of " + name + " failed: run 'hookline migrate'"))
-          .toList();
-    } catch (ClickHouseException e) {
-      return List.of(); // The grant is optional, and without it there are no derived tables.
-    }
   }
 
   private static List<Observation> figures(ClickHouseClient clickHouse) {

@@ -262,6 +262,14 @@ public record Completeness(Level level, String title, String reason, @Nullable S
         "The audits found no event lost or counted twice until %s, and the job is up to date."
             .formatted(until);
     reason += status.application().summary(org).map(sentence -> " " + sentence).orElse("");
+    reason +=
+        status
+            .last(Observation.OldestRefresh.class)
+            .map(
+                oldest ->
+                    " Derived tables are as old as their last refresh; the oldest is %s, from %s."
+                        .formatted(oldest.table(), oldest.time()))
+            .orElse("");
     String exceptions = "";
     if (count(status, Figure.REJECTED) > 0) {
       exceptions += ", " + status.text(Figure.REJECTED) + " rejected";

@@ -67,6 +67,9 @@ public sealed interface Observation {
   /** The audits have checked every event that was accepted before this time. */
   record CompleteUntil(Instant time) implements Observation {}
 
+  /** The derived table that was refreshed longest ago. */
+  record OldestRefresh(String table, Instant time) implements Observation {}
+
   /** Files of ClickHouse's tables are missing. */
   record LostFiles() implements Observation {}
 

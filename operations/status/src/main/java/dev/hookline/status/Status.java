@@ -120,13 +120,6 @@ public final class Status {
     return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();
   }
 
-  /** Returns whether the worker reports a failure or a backlog in filling the typed tables. */
-  public boolean hasIncompleteTypedTables() {
-    // While ClickHouse is down, the task fails even if there is no typed table.
-    return isUp(Component.CLICKHOUSE)
-        && WorkerProbe.hasProblem(workerTasks(), WorkerProbe.TYPED_TABLES_TASK);
-  }
-
   /** Returns one line for each source that worked and now gets only 401. */
   public List<String> refusalWarnings() {
     return all(RefusalWarning.class).map(RefusalWarning::text).toList();
@@ -145,7 +138,7 @@ public final class Status {
     return problems;
   }
 
-  /** Returns one line for each inexact view and each failed derived table. It quotes no payload. */
+  /** Returns one line for each inexact view. It quotes no payload. */
   public List<String> viewWarnings() {
     return all(ViewWarning.class).map(ViewWarning::text).toList();
   }

@@ -80,6 +80,10 @@ public final class StatusReader {
     } else if (kafka.isPresent()) {
       status = status.with(DelayProbe.useLag(status));
     }
+    if (status.isUp(Component.CLICKHOUSE)) {
+      Optional<URI> responding = status.responds(Component.WORKER) ? worker : Optional.empty();
+      status = status.with(TableProbe.read(clickHouse, responding));
+    }
     status =
         status.with(ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker));
     status = status.with(warning(Completeness.expiryWarning(status)));

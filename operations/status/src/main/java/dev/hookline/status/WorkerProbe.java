@@ -18,9 +18,6 @@ import java.util.List;
 /** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
 public final class WorkerProbe {
 
-  /** The name of the task that fills the typed tables. */
-  public static final String TYPED_TABLES_TASK = "typed-tables";
-
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final URI worker;
@@ -43,15 +40,6 @@ public final class WorkerProbe {
 
   private static JsonNode problem(String text) {
     return JSON.createObjectNode().put("problem", text);
-  }
-
-  static boolean hasProblem(JsonNode tasks, String name) {
-    for (JsonNode task : tasks) {
-      if (task.path("name").asText().equals(name)) {
-        return !task.path("detail").asText().isEmpty();
-      }
-    }
-    return false;
   }
 
   /** Asks the worker. What the status already knows of Kafka and the outbox takes precedence. */

@@ -10,6 +10,8 @@ import dev.hookline.status.Observation.CompleteUntil;
 import dev.hookline.status.Observation.ComponentHealth;
 import dev.hookline.status.Observation.JobState;
 import dev.hookline.status.Observation.Measurement;
+import dev.hookline.tables.TableState;
+import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.junit.StubServer;
 import java.time.Instant;
 import java.util.List;
@@ -280,6 +282,23 @@ class CompletenessTest {
     assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
     assertThat(Completeness.of(status, "busy").title()).isEqualTo("Some metrics are stale");
     assertThat(Completeness.of(status, "quiet").level()).isEqualTo(Completeness.Level.GOOD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "99000, '', GOOD",
+    "60000, '', WARNING",
+    "0, '', WARNING",
+    "99000, own.orders failed., BAD"
+  })
+  void greenCoversTheUsersTables(long until, String failure, Completeness.Level level) {
+    Watermark watermark = new Watermark(100_000, Map.of("acme", until));
+    TableProbe.evaluate(
+            List.of(new TableState("own.orders", "orders", true, watermark, 100_000, failure)))
+        .forEach(this::add);
+
+    assertThat(Completeness.of(status).level()).isEqualTo(level);
+    assertThat(Completeness.of(status).reason()).contains("own.orders");
   }
 
   @Test

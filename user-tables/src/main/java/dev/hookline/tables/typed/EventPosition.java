@@ -10,18 +10,24 @@ import java.util.Optional;
 /**
  * Up to which insert each partition of {@code normalized_events} is visible.
  *
+ * @param readAt in epoch milliseconds on ClickHouse's clock. The position covers every insert that
+ *     had finished by then
  * @param server its UUID
  * @param serverStart in epoch seconds
  * @param lastBlocks the highest block number, by the partition's id
  */
 public record EventPosition(
-    String server, long serverStart, boolean replicated, Map<String, Long> lastBlocks) {
+    long readAt,
+    String server,
+    long serverStart,
+    boolean replicated,
+    Map<String, Long> lastBlocks) {
   /** The start is computed from two values in whole seconds. */
   private static final int MAX_START_JITTER_SECONDS = 2;
 
   private static final String POSITION =
       """
-      SELECT serverUUID() AS server, toInt64(now()) - uptime() AS server_start,
+      SELECT toUnixTimestamp64Milli(now64(3)) AS read_at, serverUUID() AS server, toInt64(now()) - uptime() AS server_start,
           toBool(max(startsWith(engine, 'Replicated'))) AS replicated,
           maxMap(map(partition_id, max_block_number)) AS last_blocks
       FROM system.parts WHERE database = currentDatabase() AND table = 'normalized_events' AND active AND rows > 0""";

@@ -68,6 +68,21 @@ final class TypedRowWriter {
   private static final String LOST_VALUES =
       "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
 
+  /** Of several rows with one version, FINAL shows the last. Hashes text, as a NULL has no hash. */
+  private static final String WRONG_VALUES =
+      """
+      WITH ${texts}
+      SELECT count() AS rows, any(event_id) AS example
+      FROM (
+          SELECT sipHash128(${event_key}, received_at) AS row, event_id,
+              sipHash64(toString(tuple(event_time, ${values}))) AS expected
+          FROM ${batch}) AS events
+      JOIN (
+          SELECT sipHash128(${row_key}, received_at) AS row,
+              argMax(sipHash64(toString(tuple(event_time, ${columns}))), (version, _block_number)) AS stored
+          FROM ${table} WHERE ${page} AND bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
+      USING (row) WHERE expected != stored""";
+
   private static final String BATCH =
       """
       ${events} AND org = {org:String} AND _partition_id = {partition:String}
@@ -103,21 +118,25 @@ final class TypedRowWriter {
 
   private static final String PAGES =
       """
-      SELECT org, partition, min(earliest) AS first, max(latest) AS last FROM (
+      SELECT org, partition, min(earliest) AS first, max(latest) AS last, sum(gone) AS without_payload FROM (
           SELECT org, _partition_id AS partition, min(received_at) AS earliest, max(received_at) AS latest,
+              countIf(payload_expired OR erased) AS gone,
               sum(count()) OVER (PARTITION BY org, partition ORDER BY earliest) AS total
           FROM ${events} AND _partition_id IN {partitions:Array(String)}
           GROUP BY org, partition, toStartOfMinute(received_at))
       GROUP BY org, partition, intDiv(total - 1, {page_rows:UInt32}) ORDER BY last DESC""";
 
   /** An organisation's events in a partition that were received between two times, inclusive. */
-  record Page(String org, String partition, Instant first, Instant last) {}
+  record Page(String org, String partition, Instant first, Instant last, long withoutPayload) {}
 
   /** An organisation's events in a partition between two values of {@link #KEY}, inclusive. */
   record KeyRange(String org, String partition, String firstKey, String lastKey) {}
 
   /** The events of one insert: those of the range that meet the SQL condition. */
   record Batch(KeyRange range, Sql condition) {}
+
+  /** How many rows differ from their payloads, and the event id of one. */
+  record WrongValues(long rows, String example) {}
 
   private final ClickHouseClient writer;
   private final TypedTable table;
@@ -152,7 +171,7 @@ final class TypedRowWriter {
     return batches(Sql.of(IS_MISSING).with("page", inPage(page)).with("filter", filter));
   }
 
-  private static Sql inPage(Page page) {
+  static Sql inPage(Page page) {
     return Sql.of(IN_PAGE)
         .bind("org", page.org())
         .bind("partition", page.partition())
@@ -191,6 +210,25 @@ final class TypedRowWriter {
     writer.withTimeout(INSERT_TIMEOUT).execute(insert);
   }
 
+  /** Compares the shown columns of a batch's existing rows with the payloads. */
+  WrongValues findWrongValues(Page page, Batch batch) {
+    StringJoiner names = new StringJoiner(", ");
+    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner values = new StringJoiner(", ");
+    for (TypedColumn column : table.shownColumns()) {
+      names.add(column.storedName());
+      String value = PayloadSql.valueOf(column, "text_" + column.storedName(), texts);
+      values.add("CAST(%s AS %s)".formatted(value, column.storedType()));
+    }
+    Sql query =
+        forBatch(WRONG_VALUES, batch)
+            .with("page", inPage(page))
+            .with("columns", names.toString())
+            .with("values", values.toString())
+            .with("texts", texts.toString());
+    return writer.one(query, WrongValues.class);
+  }
+
   /** Reads all payloads, and counts the values that one column finds and its successor does not. */
   long countLostValues(TypedColumn before, TypedColumn after) {
     StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
@@ -218,7 +256,8 @@ final class TypedRowWriter {
         .bind("last_key", batch.range().lastKey());
   }
 
-  private Sql complete(Sql statement) {
+  /** Fills in the names and conditions of this table. */
+  Sql complete(Sql statement) {
     return statement
         .with("table", table.storedName())
         .with("version", VERSION)

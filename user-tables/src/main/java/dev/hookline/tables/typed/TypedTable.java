@@ -1,6 +1,9 @@
 package dev.hookline.tables.typed;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.contract.ContentHash;
 import java.util.List;
 import java.util.Objects;
 
@@ -49,6 +52,16 @@ public record TypedTable(
   /** Returns the name of the ReplacingMergeTree in Hookline's database. */
   public String storedName() {
     return "typed_" + name;
+  }
+
+  /** Returns a hash of the whole definition. */
+  public String checksum() {
+    return ContentHash.of(TypedTables.comment(this).getBytes(UTF_8));
+  }
+
+  /** Returns whether the table has a view with the current state. */
+  public boolean hasKey() {
+    return !state.key().isEmpty();
   }
 
   /** Returns the columns that the views show. */

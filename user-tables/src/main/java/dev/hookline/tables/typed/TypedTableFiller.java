@@ -2,6 +2,7 @@ package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.Watermark;
 import dev.hookline.tables.typed.TypedRowWriter.Batch;
 import dev.hookline.tables.typed.TypedRowWriter.Page;
 import java.time.Duration;
@@ -15,30 +16,42 @@ import java.util.Queue;
 
 /**
  * Keeps one typed table complete. It finds new events by their block numbers, and compares the ids
- * of all older events once. It stores no progress, so a new filler repairs whatever a kill has
- * left. Not thread-safe.
+ * of all older events at its start and then daily. It stores no progress, so a new filler repairs
+ * whatever a kill has left. Not thread-safe.
  *
  * <p>The organisations take turns, with one bounded statement each, so a backlog delays only the
  * rows of its own organisation.
  */
 public final class TypedTableFiller {
   /** The ids are compared again after this time, in case somebody has changed a table by hand. */
-  private static final Duration LIFETIME = Duration.ofDays(1);
+  private static final Duration COMPARISON_INTERVAL = Duration.ofDays(1);
+
+  /** How soon the filler notices that lost rows were restored, or that their loss was accepted. */
+  private static final Duration RECOUNT_INTERVAL = Duration.ofSeconds(10);
 
   /** The work that is left for one organisation, in the order of its priority. */
   private static final class Backlog {
     final Queue<Batch> newEvents = new ArrayDeque<>();
     final Queue<Batch> olderEvents = new ArrayDeque<>();
     final Queue<Page> uncompared = new ArrayDeque<>();
-    boolean lacksRows;
+
+    /** The time of the position after which the queued new events were inserted. */
+    long queuedSince;
+
+    /** Whether rows of older events are missing, or were never looked for. */
+    boolean mayLackOlderRows;
 
     boolean isEmpty() {
-      return newEvents.isEmpty() && olderEvents.isEmpty() && uncompared.isEmpty();
+      return newEvents.isEmpty() && !isComparing();
+    }
+
+    boolean isComparing() {
+      return !olderEvents.isEmpty() || !uncompared.isEmpty();
     }
   }
 
-  private final long createdNanos = System.nanoTime();
   private final TypedRowWriter rows;
+  private final LostRowFinder lostRows;
 
   /** By organisation, in the order of their next turns. */
   private final Map<String, Backlog> backlogs = new LinkedHashMap<>();
@@ -49,19 +62,26 @@ public final class TypedTableFiller {
    */
   private final Map<String, EventPosition> behind = new HashMap<>();
 
+  /** The number of lost rows in each page that has any. */
+  private final Map<Page, Long> losses = new HashMap<>();
+
   private EventPosition position;
+  private long comparedNanos;
+  private long recountedNanos = System.nanoTime();
+  private long generation = System.nanoTime();
 
   /** Plans the comparison of the events up to a position. */
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, EventPosition position) {
     this.rows = new TypedRowWriter(writer, table);
+    this.lostRows = new LostRowFinder(writer, table);
     this.position = position;
-    rows.pages(position.lastBlocks().keySet())
-        .forEach(page -> backlog(page.org()).uncompared.add(page));
+    planComparison();
+    backlogs.values().forEach(backlog -> backlog.mayLackOlderRows = true);
   }
 
   /** Returns whether this filler can go on. Otherwise, and after any failure, make a new filler. */
   public boolean canContinue(EventPosition now) {
-    return now.continues(position) && System.nanoTime() - createdNanos < LIFETIME.toNanos();
+    return now.continues(position);
   }
 
   /**
@@ -70,6 +90,11 @@ public final class TypedTableFiller {
    */
   public void fill(EventPosition now, Duration time) {
     queueNewEvents(now);
+    if (!isComparing() && hasElapsed(COMPARISON_INTERVAL, comparedNanos) && losses.isEmpty()) {
+      planComparison();
+    } else if (!isComparing() && hasElapsed(RECOUNT_INTERVAL, recountedNanos)) {
+      recountLosses();
+    }
     long deadline = System.nanoTime() + time.toNanos();
     while (!backlogs.isEmpty()) {
       String org = backlogs.keySet().iterator().next();
@@ -86,11 +111,65 @@ public final class TypedTableFiller {
     backlogs.keySet().stream()
         .filter(this::hasQueuedNewEvents)
         .forEach(org -> behind.putIfAbsent(org, now));
+    if (!isComparing()) {
+      lostRows.recordBackfill();
+    }
   }
 
-  /** Returns whether rows are known to be missing. */
-  public boolean isIncomplete() {
-    return !behind.isEmpty() || backlogs.values().stream().anyMatch(backlog -> backlog.lacksRows);
+  /** Returns whether all work up to the last position is done. */
+  public boolean isIdle() {
+    return behind.isEmpty() && backlogs.isEmpty();
+  }
+
+  Watermark watermark() {
+    Map<String, Long> times = new HashMap<>();
+    behind.forEach((org, queuedUntil) -> times.put(org, queuedUntil.readAt()));
+    backlogs.forEach(
+        (org, backlog) -> {
+          if (backlog.mayLackOlderRows) {
+            times.put(org, 0L);
+          } else if (!backlog.newEvents.isEmpty()) {
+            times.put(org, backlog.queuedSince);
+          }
+        });
+    losses.keySet().forEach(page -> times.put(page.org(), 0L));
+    return new Watermark(position.readAt(), times);
+  }
+
+  /** See {@link dev.hookline.tables.TableProgress}. */
+  long generation() {
+    return generation;
+  }
+
+  /** Returns the number of lost rows that the comparison has found so far. */
+  long lostRows() {
+    return losses.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private void planComparison() {
+    comparedNanos = System.nanoTime();
+    rows.pages(position.lastBlocks().keySet())
+        .forEach(page -> backlog(page.org()).uncompared.add(page));
+  }
+
+  /** Stops at the first page that is not repaired, so that an open loss costs little. */
+  private void recountLosses() {
+    for (Page page : List.copyOf(losses.keySet())) {
+      if (lostRows.count(page) > 0) {
+        break;
+      }
+      losses.remove(page);
+      generation++;
+    }
+    recountedNanos = System.nanoTime();
+  }
+
+  private boolean isComparing() {
+    return backlogs.values().stream().anyMatch(Backlog::isComparing);
+  }
+
+  private static boolean hasElapsed(Duration time, long sinceNanos) {
+    return System.nanoTime() - sinceNanos >= time.toNanos();
   }
 
   private void queueNewEvents(EventPosition now) {
@@ -109,7 +188,12 @@ public final class TypedTableFiller {
         .map(inserts -> Sql.of(filter + " AND ${inserts}").with("inserts", inserts))
         .map(events -> rows.batches(events.bind("orgs", List.copyOf(orgs))))
         .orElse(List.of())
-        .forEach(batch -> backlog(batch.range().org()).newEvents.add(batch));
+        .forEach(
+            batch -> {
+              Backlog backlog = backlog(batch.range().org());
+              backlog.newEvents.add(batch);
+              backlog.queuedSince = from.readAt();
+            });
   }
 
   private void takeTurn(Backlog backlog) {
@@ -117,10 +201,17 @@ public final class TypedTableFiller {
       rows.insert(backlog.newEvents.remove());
     } else if (!backlog.olderEvents.isEmpty()) {
       rows.insert(backlog.olderEvents.remove());
+      generation++;
     } else {
-      backlog.olderEvents.addAll(rows.missingBatches(backlog.uncompared.remove(), Sql.of("true")));
-      backlog.lacksRows |= !backlog.olderEvents.isEmpty();
+      Page page = backlog.uncompared.remove();
+      backlog.olderEvents.addAll(rows.missingBatches(page, lostRows.isFillable()));
+      backlog.mayLackOlderRows |= !backlog.olderEvents.isEmpty();
+      long lost = lostRows.count(page);
+      if (lost > 0) {
+        losses.put(page, lost);
+      }
     }
+    backlog.mayLackOlderRows &= backlog.isComparing();
   }
 
   private boolean hasQueuedNewEvents(String org) {

@@ -1,25 +1,23 @@
 package dev.hookline.tables.typed;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.ClusterDdl;
+import dev.hookline.tables.TableFolder;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Makes a typed table and its views match their file. A typed table can be the only copy of its
- * values, so nothing is ever dropped. A run that was killed can be repeated.
+ * values, so no stored column or row is ever dropped. A run that was killed can be repeated.
  */
 public final class TypedTableMigrator {
   private static final Duration FILL_TIME = Duration.ofSeconds(30);
@@ -49,20 +47,10 @@ public final class TypedTableMigrator {
   private static final String INDEX_KEY =
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
 
-  private static final String CREATE_VIEW =
-      "CREATE OR REPLACE VIEW %s SQL SECURITY INVOKER AS (%s) COMMENT '%s'";
-
-  private static final String VIEW_COMMENT = "Typed table of Hookline, revision ";
-  private static final String CURRENT_COMMENT = "Current state of a typed table of Hookline";
-
-  private static final String VIEWS_WITH_DEFINER =
-      """
-      SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
-          AND startsWith(comment, {comment:String}) AND position(create_table_query, 'SQL SECURITY DEFINER') > 0""";
-
   private final ClickHouseClient client;
   private final String cluster;
   private final Consumer<String> report;
+  private final TypedViewInstaller views;
 
   /**
    * Creates an instance.
@@ -75,37 +63,36 @@ public final class TypedTableMigrator {
     this.client = client;
     this.cluster = cluster;
     this.report = report;
+    this.views = new TypedViewInstaller(client, this::execute);
   }
 
-  /**
-   * Upgrades the tables of 0.4.0, with or without a file. Their views have a definer who may read
-   * payloads. Their numbers may be rounded, so a new revision makes the worker read them again.
-   */
+  /** Upgrades the tables of earlier releases, with or without a file. */
   public void upgrade() {
-    for (String name : client.strings(Sql.of(VIEWS_WITH_DEFINER).bind("comment", VIEW_COMMENT))) {
-      Optional<TypedTable> old = find(name);
-      if (old.isEmpty()) {
-        continue; // without its table, the view fails before it evaluates anything
+    List<String> of040 = views.createdWith("DEFINER = hookline_tables");
+    List<String> of050 = views.createdWith("SQL SECURITY INVOKER");
+    for (TypedTable old : TypedTables.list(client)) {
+      if (of040.contains(old.name())) {
+        // Its numbers may be rounded, so a new revision makes the worker read them again.
+        TypedTable table = old.withRevision(old.revision() + 1);
+        writeDefinition(table);
+        views.install(table, "");
+        report.accept(
+            "upgraded " + views.qualified(old.name()) + "; the worker reads its payloads again");
+      } else if (of050.contains(old.name())) {
+        views.install(old, "");
       }
-      TypedTable table = old.get().withRevision(old.get().revision() + 1);
-      writeDefinition(table);
-      createViews(table);
-      report.accept("upgraded " + view(name) + "; the worker reads its payloads again");
     }
   }
 
   /**
    * Creates or changes a table, and fills it for up to 30 s. The worker does the rest.
    *
+   * @param path where the file is, so that only a migration of that folder hides the table
    * @throws HooklineException if the change would lose values, or if ClickHouse fails
    */
-  public void apply(String name, TypedTableFile file) {
+  public void apply(String name, TypedTableFile file, Path path) {
     TypedTable wanted = file.toTable(name, System.currentTimeMillis());
-    requireOwnView(name, VIEW_COMMENT, "rename the file");
-    if (!file.key().isEmpty()) {
-      requireOwnView(
-          name + TypedTable.CURRENT, CURRENT_COMMENT, "rename one of the two, or remove 'key'");
-    }
+    views.requireFreeNames(wanted);
     requireKnownTimeZones(wanted);
     Optional<TypedTable> old = find(name);
     old.ifPresentOrElse(table -> change(table, wanted), () -> create(wanted));
@@ -115,35 +102,30 @@ public final class TypedTableMigrator {
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
-    if (!hasViews(table)) {
+    if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
-      createViews(table);
-      String views = view(name) + (hasKey(table) ? " and " + view(name + TypedTable.CURRENT) : "");
-      report.accept((old.isEmpty() ? "created " : "changed ") + views);
+      views.install(table, path.toString());
+      String view = views.qualified(name);
+      String current = table.hasKey() ? " and " + view + TypedTable.CURRENT : "";
+      report.accept((old.isEmpty() ? "created " : "changed ") + view + current);
       fill(table).forEach(gap -> report.accept("  " + name + ": " + gap));
     }
   }
 
-  /** Says how to drop a table that has no file. It also creates the views, which no backup has. */
-  public void keep(TypedTable table) {
-    if (viewComment(table.name()).isEmpty()) {
-      createViews(table);
+  /**
+   * Drops the views of a table that has no file in the folder, unless it may have one elsewhere.
+   */
+  public void hide(TypedTable table, TableFolder folder) {
+    String view = views.qualified(table.name());
+    Optional<String> reason = views.file(table).flatMap(folder::reasonToKeep);
+    if (reason.isPresent()) {
+      report.accept("kept " + view + reason.get());
+      return;
     }
-    StringJoiner drop = new StringJoiner("; ");
-    drop.add(onCluster("DROP TABLE IF EXISTS " + stored(table)));
-    drop.add(onCluster("DROP VIEW IF EXISTS " + view(table.name())));
-    if (hasCurrentView(table)) {
-      drop.add(onCluster("DROP VIEW IF EXISTS " + view(table.name() + TypedTable.CURRENT)));
-    }
+    views.drop(table);
     report.accept(
-        "kept %s, which has no file, and is still filled; to delete it: %s"
-            .formatted(view(table.name()), drop));
-  }
-
-  private void requireOwnView(String name, String comment, String advice) {
-    if (viewComment(name).filter(found -> !found.startsWith(comment)).isPresent()) {
-      throw HooklineException.error(view(name) + " exists, and is another table; " + advice);
-    }
+        "%s has no file, so it is hidden, but still filled; put %s.yaml back to show it, or delete its rows with: %s"
+            .formatted(view, table.name(), onCluster("DROP TABLE IF EXISTS " + stored(table))));
   }
 
   /** ClickHouse has a tz database of its own. With an unknown zone, each insert would fail. */
@@ -173,7 +155,7 @@ public final class TypedTableMigrator {
     TypedTable table = change.result();
     for (TypedColumn column : change.removedColumns()) {
       report.accept(
-          "kept the column %s %s, which %s.yaml no longer has; to delete it: %s"
+          "hid the column %s %s, which %s.yaml no longer has; to delete it: %s"
               .formatted(
                   column.name(),
                   column.displayType(),
@@ -228,44 +210,13 @@ public final class TypedTableMigrator {
     }
   }
 
-  private boolean hasViews(TypedTable table) {
-    return viewComment(table.name()).equals(Optional.of(commentOfView(table)))
-        && hasCurrentView(table) == hasKey(table);
-  }
-
-  private boolean hasCurrentView(TypedTable table) {
-    return viewComment(table.name() + TypedTable.CURRENT).equals(Optional.of(CURRENT_COMMENT));
-  }
-
-  private static boolean hasKey(TypedTable table) {
-    return !table.state().key().isEmpty();
-  }
-
-  private static String commentOfView(TypedTable table) {
-    String checksum = ContentHash.of(TypedTables.comment(table).getBytes(UTF_8));
-    return VIEW_COMMENT + table.revision() + ", checksum " + checksum;
-  }
-
-  /** The view of the events comes last, because its comment says that both are up to date. */
-  private void createViews(TypedTable table) {
-    TypedViews queries = new TypedViews(client.database(), table);
-    String current = view(table.name() + TypedTable.CURRENT);
-    execute("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
-    if (hasKey(table)) {
-      execute(CREATE_VIEW.formatted(current, queries.current(), CURRENT_COMMENT));
-    } else if (hasCurrentView(table)) {
-      execute("DROP VIEW IF EXISTS " + current);
-    }
-    execute(CREATE_VIEW.formatted(view(table.name()), queries.events(), commentOfView(table)));
-  }
-
   /** Returns what the user must know about the rows. */
   private List<String> fill(TypedTable table) {
     ClickHouseClient patient = client.withTimeout(PAGE_TIMEOUT);
     EventPosition position = EventPosition.read(client);
     TypedTableFiller filler = new TypedTableFiller(patient, table, position);
     filler.fill(position, FILL_TIME);
-    if (filler.isIncomplete()) {
+    if (!filler.isIdle()) {
       return List.of("the worker is still adding older events, see 'hookline status'");
     }
     List<String> gaps = new ArrayList<>(TypedTableGaps.describe(patient, table));
@@ -288,18 +239,8 @@ public final class TypedTableMigrator {
     return TypedTables.list(client).stream().filter(table -> table.name().equals(name)).findAny();
   }
 
-  private Optional<String> viewComment(String name) {
-    String comment =
-        "SELECT comment FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
-    return client.strings(Sql.of(comment).bind("name", name)).stream().findAny();
-  }
-
   private String stored(TypedTable table) {
     return client.database() + "." + table.storedName();
-  }
-
-  private String view(String name) {
-    return client.database() + "_own." + name;
   }
 
   private void execute(String statement) {

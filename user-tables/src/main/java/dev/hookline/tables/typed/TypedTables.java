@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.QueryWords;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The typed tables that a database has. */
 public final class TypedTables {
@@ -35,6 +37,12 @@ public final class TypedTables {
     return client.strings(Sql.of(DEFINITIONS).bind("prefix", COMMENT_PREFIX)).stream()
         .map(TypedTables::parse)
         .toList();
+  }
+
+  /** Returns the tables that a query may read, directly or through views. */
+  public static List<TypedTable> readBy(String query, ClickHouseClient client) {
+    Set<String> words = QueryWords.of(query, client);
+    return list(client).stream().filter(table -> words.contains(table.storedName())).toList();
   }
 
   /**
@@ -60,8 +68,12 @@ public final class TypedTables {
       ClickHouseClient writer, TypedTable table, Collection<String> partitions, Sql events) {
     try {
       TypedRowWriter rows = new TypedRowWriter(writer, table);
+      Sql fillable =
+          Sql.of("(${wanted}) AND ${fillable}")
+              .with("wanted", events)
+              .with("fillable", new LostRowFinder(writer, table).isFillable());
       for (TypedRowWriter.Page page : rows.pages(partitions)) {
-        rows.missingBatches(page, events).forEach(rows::insert);
+        rows.missingBatches(page, fillable).forEach(rows::insert);
       }
       return Optional.empty();
     } catch (ClickHouseException e) {
@@ -72,8 +84,7 @@ public final class TypedTables {
     }
   }
 
-  /** Returns the message for a table that could not be filled. */
-  public static String describeFailure(TypedTable table, ClickHouseException cause) {
+  private static String describeFailure(TypedTable table, ClickHouseException cause) {
     return "the typed table %s lacks rows; run 'hookline migrate', or remove this cause: %.300s"
         .formatted(table.name(), cause.getMessage());
   }

@@ -8,10 +8,13 @@ import java.util.stream.Collectors;
 
 /**
  * The queries of a typed table's two views: {@code NAME} with a row for each event, and {@code
- * NAME_current} with a row for each object. Neither needs a definer, because their readers may read
- * the stored table, which has no payload.
+ * NAME_current} with a row for each object. Both run as a definer, because the stored table also
+ * has the columns and rows that the file no longer shows.
  */
 final class TypedViews {
+
+  /** Every view with a definer starts like this, as views/v_events.sql explains. */
+  private static final String GUARD = "WITH rowNumberInBlock() AS _no_predicate_rewrite ";
 
   private static final String EVENTS =
       "SELECT ${columns} FROM ${table} AS _stored FINAL WHERE ${types}";
@@ -50,7 +53,7 @@ final class TypedViews {
   }
 
   String events() {
-    return complete(Sql.of(EVENTS)).with("types", table.typeCondition()).text();
+    return GUARD + complete(Sql.of(EVENTS)).with("types", table.typeCondition()).text();
   }
 
   String current() {
@@ -69,14 +72,15 @@ final class TypedViews {
       conditions.add("ifNull(" + time + " > deleted_at, true)");
     }
     conditions.add(table.typeCondition());
-    return complete(
-            Sql.of(CURRENT)
-                .with("deletions", hasDeletions ? deletionsWithoutVersion(key) : "")
-                .with("key", String.join(", ", key)))
-        .with("deletes", deletes())
-        .with("conditions", String.join(" AND ", conditions))
-        .with("newest_first", String.join(" DESC, ", ranks()) + " DESC")
-        .text();
+    return GUARD
+        + complete(
+                Sql.of(CURRENT)
+                    .with("deletions", hasDeletions ? deletionsWithoutVersion(key) : "")
+                    .with("key", String.join(", ", key)))
+            .with("deletes", deletes())
+            .with("conditions", String.join(" AND ", conditions))
+            .with("newest_first", String.join(" DESC, ", ranks()) + " DESC")
+            .text();
   }
 
   /** Returns what makes a row newer than another, the most important first. NULL ranks lowest. */

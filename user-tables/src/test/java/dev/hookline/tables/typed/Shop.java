@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.tables.DerivedTableService;
+import dev.hookline.tables.UserTableMigrator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public record Shop(ClickHouseClient writer, Path folder) {
 
   String apply() {
     StringJoiner lines = new StringJoiner("\n");
-    new DerivedTableService(writer, lines::add).apply(folder, "");
+    new UserTableMigrator(writer, lines::add).apply(folder, "");
     return lines.toString();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.UserTables;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,17 +57,19 @@ class TypedTableFillerIT {
 
     takeTurns(filler, 2);
     shop.store("other", "{\"cents\": 7}");
+    long stored = new UserTables(shop.writer()).now();
     shop.run(BACKLOG.formatted(time, 1).replace("toString(number)", "'later' || toString(number)"));
     takeTurns(filler, 2);
 
     assertThat(sum("acme")).containsExactly("7");
     assertThat(Integer.parseInt(sum("depot").get(0))).isBetween(1, 119);
-    assertThat(filler.isIncomplete()).isTrue();
+    assertThat(filler.watermark().of("acme")).isGreaterThan(stored);
+    assertThat(filler.watermark().of("depot")).isLessThan(stored);
 
     shop.fill(filler);
     shop.fill(filler);
     assertThat(sum("depot")).containsExactly("120");
-    assertThat(filler.isIncomplete()).isFalse();
+    assertThat(filler.watermark().oldest()).isGreaterThan(stored);
     assertThat(
             shop.run(
                 "SELECT max(n) <= 13 FROM (SELECT count() AS n FROM typed_orders WHERE NOT startsWith(event_id, 'later') GROUP BY _partition_id, _block_number)"))

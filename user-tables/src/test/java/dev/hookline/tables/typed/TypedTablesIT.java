@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableComparison;
+import dev.hookline.tables.UserTables;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +128,9 @@ class TypedTablesIT {
     }
     assertThat(converted).hasSameElementsAs(CONVERSIONS.lines().toList());
     assertThat(shop.read("cents")).containsOnly("7");
+    TableComparison.Scope all =
+        new TableComparison.Scope(Instant.now(), Optional.empty(), List.of());
+    assertThat(new UserTables(shop.writer()).compareValues(all)).isEqualTo(TableComparison.NONE);
   }
 
   @Test

@@ -12,6 +12,10 @@ import dev.hookline.config.SettingException;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxException;
+import dev.hookline.status.RecoveryState;
+import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableState;
 import dev.hookline.worker.PeriodicTask;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
@@ -19,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,9 +62,11 @@ public final class RuleRunner implements PeriodicTask {
   private final Outbox outbox;
   private final ClickHouseClient clickhouse;
   private final CompletenessTracker completeness;
+  private final TableBarrier tables;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private final Map<Path, Map<String, RuleStatus>> statusesByOrganisation = new HashMap<>();
   private final Map<RuleQuery, Map<String, RuleInputs>> lastInputs = new HashMap<>();
+  private final Map<RuleQuery, Map<String, Instant>> lastCompleteRuns = new HashMap<>();
   private List<String> organisations = List.of();
   private volatile Map<Path, RuleStatus> statuses = Map.of();
 
@@ -70,11 +78,12 @@ public final class RuleRunner implements PeriodicTask {
   public record RuleStatus(String rule, String state, String detail) {}
 
   /** Creates a runner without connecting to any server. */
-  public RuleRunner(WorkerConfig config, Outbox outbox) {
+  public RuleRunner(WorkerConfig config, Outbox outbox, Supplier<List<TableProgress>> progress) {
     this.config = config;
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
     completeness = new CompletenessTracker(config, outbox, clickhouse, Clock.systemUTC());
+    tables = new TableBarrier(clickhouse, progress);
   }
 
   /**
@@ -103,6 +112,7 @@ public final class RuleRunner implements PeriodicTask {
     queries.keySet().retainAll(latest.keySet());
     statusesByOrganisation.keySet().retainAll(latest.keySet());
     lastInputs.keySet().retainAll(queries.values());
+    lastCompleteRuns.keySet().retainAll(queries.values());
     statuses = latest;
   }
 
@@ -118,6 +128,7 @@ public final class RuleRunner implements PeriodicTask {
   private final class Round {
     private final Set<String> names = new HashSet<>();
     private boolean hasOrganisations;
+    private boolean hasLostData;
     private @Nullable Map<String, String> tableVersions;
     private final Map<String, Optional<Instant>> completeUntil = new HashMap<>();
     private @Nullable Map<String, String> incomplete;
@@ -196,12 +207,44 @@ public final class RuleRunner implements PeriodicTask {
         clickhouse.forEachRow(
             Sql.of(INCOMPLETE),
             row -> reasons.put(row.path("org").asText(), row.path("reason").asText()));
+        tables.poll();
+        hasLostData =
+            StoredLosses.read(clickhouse).isOpen()
+                || RecoveryState.read(clickhouse) != RecoveryState.RECOVERED;
         incomplete = reasons;
       }
+      if (hasLostData) {
+        return new RuleStatus(name, "waiting", "for 'hookline recover' to repair a loss");
+      }
+      tables.add(org, until.get());
       return Optional.ofNullable(incomplete.get(org))
           .or(() -> completeness.failedWork(org).map(work -> "for " + work))
           .map(reason -> new RuleStatus(name, "waiting", reason))
-          .orElseGet(() -> insert(query, org, until.get()));
+          .orElseGet(() -> runAfterTables(query, org, until.get()));
+    }
+
+    /** Runs the rule once for each marker that has passed all the users' tables that it reads. */
+    private RuleStatus runAfterTables(RuleQuery query, String org, Instant inViews) {
+      Map<String, Instant> lastRuns =
+          lastCompleteRuns.computeIfAbsent(query, first -> new HashMap<>());
+      Instant until = inViews;
+      for (TableState table : tables.inputsOf(query)) {
+        Instant inTable = tables.completeUntil(table, org);
+        if (inTable.equals(Instant.MIN)) {
+          String step = table.hasSchedule() ? "for the next refresh of " : "for the rows of ";
+          return new RuleStatus(query.rule().name(), "waiting", step + table.name());
+        }
+        until = Collections.min(List.of(until, inTable));
+      }
+      // Against an unchanged table, a condition on now() would report events that only wait.
+      if (until.equals(lastRuns.get(org))) {
+        return running(query.rule());
+      }
+      RuleStatus status = insert(query, org, until);
+      if (status.equals(running(query.rule()))) {
+        lastRuns.put(org, until);
+      }
+      return status;
     }
 
     private RuleStatus insert(RuleQuery query, String org, Instant until) {

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
+import dev.hookline.status.RecoveryState;
+import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.typed.Shop;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,6 +80,45 @@ class CompleteDataRuleIT extends RuleFixture {
     }
     assertThat(table.rows("org")).containsExactly(org);
     assertMarkersAdvanceAfterTheClockWasAhead();
+    assertRulesWaitForTheUsersTables();
+  }
+
+  private void assertRulesWaitForTheUsersTables() throws Exception {
+    Path folder = Files.createDirectory(directory.resolve("tables"));
+    Files.writeString(
+        folder.resolve("paid.sql"), "-- every: 999d\nSELECT count() AS n FROM migrated_own.orders");
+    Shop orders = Shop.create(views.writer, folder);
+    TableUpdater updater = new TableUpdater(views.writer, Runnable::run);
+    String unpaid = "-- complete: true\n" + VALID.replace("'c'", "'unpaid'") + " WHERE (%s) = 0";
+    table.database.update("DELETE FROM outbox");
+    try (RuleRunner runner = new RuleRunner(config("slack"), table.outbox, updater::progress)) {
+      updater.poll();
+      views.run("SYSTEM WAIT VIEW migrated_own.paid");
+      orders.store("payment", "{}");
+      rule("mine", unpaid.formatted("SELECT count() FROM migrated_own.orders"));
+      awaitDetail(runner, 1, "for the rows of migrated_own.orders");
+      eventually(
+          () -> {
+            updater.poll();
+            assertThat(detail(runner, 1)).startsWith("sends to");
+          });
+
+      rule("mine", unpaid.formatted("SELECT sum(n) FROM `migrated_own`.`paid`"));
+      awaitDetail(runner, 1, "for the next refresh of migrated_own.paid");
+      eventually(
+          () -> {
+            views.run("SYSTEM REFRESH VIEW migrated_own.paid");
+            views.run("SYSTEM WAIT VIEW migrated_own.paid");
+            updater.poll();
+            assertThat(detail(runner, 1)).startsWith("sends to");
+          });
+      assertThat(table.rows("text")).isEmpty();
+
+      RecoveryState.UNFINISHED.store(views.writer);
+      awaitDetail(runner, 1, "for 'hookline recover'");
+    } finally {
+      orders.drop();
+    }
   }
 
   private void assertMarkersAdvanceAfterTheClockWasAhead() {

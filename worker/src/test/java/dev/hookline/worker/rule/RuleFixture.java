@@ -87,7 +87,7 @@ public abstract class RuleFixture {
   }
 
   protected RuleRunner runner(String template) {
-    return new RuleRunner(config(template), table.outbox);
+    return new RuleRunner(config(template), table.outbox, List::of);
   }
 
   protected WorkerConfig config(String template) {

@@ -17,6 +17,9 @@ public final class ClickHouseException extends HooklineException {
   /** The user lacks a privilege. The codes are those of ClickHouse's {@code ErrorCodes.cpp}. */
   public static final int ACCESS_DENIED = 497;
 
+  /** The statement names a column that does not exist. */
+  public static final int UNKNOWN_IDENTIFIER = 47;
+
   /** The statement names a table or view that does not exist. */
   public static final int UNKNOWN_TABLE = 60;
 

@@ -97,7 +97,7 @@ abstract class CommentChecks extends DeliveryRuleFixture {
     shipped("live-on-github", "live-on-gitlab", "live-on-jira", "weekly-digest");
     // The second settings are those of a user whose file lacks these destinations.
     for (var config : List.of(shippedConfig(Map.of()), config("slack"))) {
-      try (RuleRunner runner = new RuleRunner(config, table.outbox)) {
+      try (RuleRunner runner = new RuleRunner(config, table.outbox, List::of)) {
         runner.runOnce();
         assertThat(runner.statuses()).extracting(RuleStatus::state).containsOnly("off");
         assertThat(runner.statuses())

@@ -12,6 +12,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.UserTables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -252,7 +253,9 @@ public final class BackupService {
   public Optional<String> missingData() {
     try {
       StoredLosses losses = new LossDetector(writer).check();
-      return losses.isOpen() ? Optional.of(losses.message()) : Optional.empty();
+      return losses.isOpen()
+          ? Optional.of(losses.message())
+          : new UserTables(writer).findLostRows().stream().findFirst();
     } catch (ClickHouseException e) {
       if (e.code() == ClickHouseException.UNKNOWN_TABLE
           && !MergeTreeTable.all(writer).containsKey(INTACT)) {

@@ -7,9 +7,9 @@ import dev.hookline.audit.DetachedParts;
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -21,12 +21,11 @@ import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.status.StoredLosses;
-import dev.hookline.tables.TableErasure;
-import dev.hookline.tables.typed.EventPosition;
-import dev.hookline.tables.typed.TypedTables;
+import dev.hookline.tables.UserTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -141,20 +140,9 @@ public record Recovery(
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
       detachedParts.resolve(DetachedParts.OBJECT_TABLES);
     }
-    // The worker does not find restored events, because they keep their block numbers.
-    progress.accept("filling the typed tables");
-    List<String> unfilledTables =
-        TypedTables.fill(writer, EventPosition.read(writer).lastBlocks().keySet(), Sql.of("true"));
-    // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
-    // fail.
-    if (erasures.isEmpty()) {
-      new TableErasure(writer, milestones).refreshOrEmpty();
-    } else {
-      erasures.sweep(progress);
-      erasures.warnings().forEach(milestones);
-    }
+    List<String> unfilledTables = updateUserTables(acceptsLoss, milestones);
     progress.accept("looking for vanished events");
-    StoredLosses accepted = acceptsLoss ? acceptLosses() : StoredLosses.NONE;
+    StoredLosses accepted = acceptsLoss ? new LossDetector(writer).accept() : StoredLosses.NONE;
     StoredLosses losses = new LossDetector(writer).checkAll();
     milestones.accept(
         losses.isOpen()
@@ -168,9 +156,28 @@ public record Recovery(
         duplicates, truncations, missing, rebuild, unfilledTables, accepted, losses, audit);
   }
 
-  /** Gives up what is still missing after all repairs. */
-  private StoredLosses acceptLosses() {
-    return new LossDetector(writer).accept();
+  /** Returns a message for each table that still lacks rows. */
+  private List<String> updateUserTables(boolean acceptsLoss, Consumer<String> milestones) {
+    progress.accept("filling the users' tables");
+    UserTables tables = new UserTables(writer);
+    List<String> unfilled = new ArrayList<>(tables.fill());
+    long accepted = acceptsLoss ? tables.acceptLostRows() : 0;
+    if (accepted > 0) {
+      milestones.accept(
+          "Accepted as lost: the values of "
+              + Numbers.count(accepted, "row")
+              + " in typed tables.");
+    }
+    unfilled.addAll(tables.findLostRows());
+    // A sweep refreshes too. It comes before the audit, which could otherwise see the worker's
+    // sweep half done, and fail.
+    if (erasures.isEmpty()) {
+      tables.refresh(milestones);
+    } else {
+      erasures.sweep(progress);
+      erasures.warnings().forEach(milestones);
+    }
+    return unfilled;
   }
 
   private static Instant now() {

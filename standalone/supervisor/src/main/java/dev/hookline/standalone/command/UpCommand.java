@@ -170,7 +170,7 @@ public final class UpCommand implements Callable<Integer> {
     Installation installation = loadInstallation();
     if (!child) {
       // The stack already accepts events, so a slow query delays none of them.
-      installation.applyDerivedTables(terminal::log);
+      installation.applyTables(terminal::log);
     }
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();

@@ -68,6 +68,6 @@ public final class DemoOrders {
       return;
     }
     new TypedTableMigrator(client.get(), installation.clickhouse().cluster().orElse(""), report)
-        .apply("demo_orders", Settings.load(file, TypedTableFile.class, Map.of()));
+        .apply("demo_orders", Settings.load(file, TypedTableFile.class, Map.of()), file);
   }
 }

@@ -40,7 +40,8 @@ final class UsersXml {
         Template.read("clickhouse/migration-user.sql")
             + Template.read("clickhouse/V102__users.sql")
             + Template.read("clickhouse/V103__optional_grants_of_users.sql")
-            + Template.read("clickhouse/V111__detached_parts_for_users.sql");
+            + Template.read("clickhouse/V111__detached_parts_for_users.sql")
+            + Template.read("clickhouse/V113__typed_tables_for_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(

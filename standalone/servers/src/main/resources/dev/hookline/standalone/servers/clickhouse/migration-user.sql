@@ -12,6 +12,6 @@ CREATE USER IF NOT EXISTS hookline_migration
 GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, SHOW ON ${database}.* TO hookline_migration;
 GRANT SELECT ON system.* TO hookline_migration;
 GRANT SET DEFINER ON hookline_auditor TO hookline_migration;
-GRANT SELECT, INSERT, CREATE, DROP, SHOW, SYSTEM VIEWS ON ${database}_own.* TO hookline_migration;
+GRANT SELECT, INSERT, CREATE, DROP, TRUNCATE, SHOW, SYSTEM VIEWS ON ${database}_own.* TO hookline_migration;
 GRANT SET DEFINER ON hookline_tables TO hookline_migration;
 

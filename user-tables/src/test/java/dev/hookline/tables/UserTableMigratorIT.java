@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.config.Urls;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.status.StatusReader;
 import dev.hookline.tables.derived.DerivedTableRefresher;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,8 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Derived tables, with the grants of {@code hookline up}. */
-class DerivedTableServiceIT {
+/** The users' tables, with the grants of {@code hookline up}. */
+class UserTableMigratorIT {
   private static final String HEADER = "-- every: 1d\n";
   private static final String AMOUNTS =
       "SELECT sum(toUInt8(JSONExtractString(assumeNotNull(payload), 'amount'))) AS total FROM v_events_with_payloads";
@@ -137,7 +134,7 @@ class DerivedTableServiceIT {
     run(Password.WRITER, "SYSTEM TEST VIEW hookline_own.paid UNSET FAKE TIME");
     insert("5");
 
-    new DerivedTableService(as(Password.WRITER), line -> {}).resumeSchedules();
+    new TableUpdater(as(Password.WRITER), Runnable::run).poll();
 
     await()
         .atMost(Duration.ofMinutes(2))
@@ -274,6 +271,48 @@ class DerivedTableServiceIT {
     }
   }
 
+  @Test
+  void theAnalystReadsOnlyWhatTheFilesShowAndABrokenQueryIsNamed() throws IOException {
+    Path file = folder.resolve("sales.yaml");
+    String kept = "source: custom-shop\nkey: [n]\ncolumns:\n  n: {path: amount, type: Int64}\n";
+    Files.writeString(file, kept + "  iban: {path: amount, type: String}");
+    write("copy", HEADER + "SELECT * FROM hookline_own.sales");
+    write("ibans", HEADER + "SELECT iban FROM hookline_own.sales_current");
+    try {
+      apply();
+      assertThat(read("copy")).endsWith("000\t7\t7");
+      assertThat(read("ibans")).isEqualTo("7");
+
+      Files.writeString(file, kept);
+      assertThat(apply())
+          .anyMatch(line -> line.startsWith("error: hookline_own.ibans reads a column"));
+      assertThat(read("copy")).endsWith("000\t7");
+      assertThat(read("ibans")).isEmpty();
+      assertThat(warnings()).singleElement().asString().contains("hookline_own.ibans");
+      assertThatThrownBy(() -> run(Password.ANALYST, "SELECT * FROM typed_sales"))
+          .hasMessageContaining("ACCESS_DENIED");
+
+      Files.delete(file);
+      apply();
+      assertThat(tables()).containsExactly("copy", "ibans", "paid");
+      assertThat(read("copy")).isEmpty();
+
+      Files.writeString(file, kept + "  iban: {path: amount, type: String}");
+      apply();
+      assertThat(read("ibans")).isEqualTo("7");
+      assertThat(warnings()).isEmpty();
+
+      // A view of 0.5.0, whose upgrade must not depend on the file.
+      run(
+          Password.MIGRATION,
+          "CREATE OR REPLACE VIEW hookline_own.sales SQL SECURITY INVOKER AS (SELECT org FROM hookline.typed_sales) COMMENT 'Typed table of Hookline, revision 1'");
+      apply(folder.resolve("missing"));
+      assertThat(read("sales")).endsWith("\t7\t7");
+    } finally {
+      run(Password.WRITER, "DROP TABLE typed_sales SYNC");
+    }
+  }
+
   private void write(String name, String text) throws IOException {
     Files.writeString(folder.resolve(name + ".sql"), text);
   }
@@ -284,7 +323,7 @@ class DerivedTableServiceIT {
 
   private static List<String> apply(Path directory) {
     List<String> lines = new ArrayList<>();
-    new DerivedTableService(as(Password.MIGRATION), lines::add).apply(directory, "");
+    new UserTableMigrator(as(Password.MIGRATION), lines::add).apply(directory, "");
     return lines;
   }
 
@@ -296,15 +335,11 @@ class DerivedTableServiceIT {
   }
 
   private static List<String> warnings() {
-    URI nobody = URI.create("http://127.0.0.1:1");
-    return new StatusReader(
-            Optional.empty(),
-            Urls.of(nobody),
-            Optional.empty(),
-            Urls.of(nobody),
-            as(Password.AUDITOR),
-            Optional.empty())
-        .read().problems().stream().filter(warning -> warning.contains("_own")).toList();
+    return new UserTables(as(Password.AUDITOR))
+        .states(List.of()).stream()
+            .map(TableState::failure)
+            .filter(failure -> !failure.isEmpty())
+            .toList();
   }
 
   private static void insert(String amount) {

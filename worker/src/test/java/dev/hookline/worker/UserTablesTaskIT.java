@@ -1,7 +1,6 @@
 package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.HooklineException;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-class TypedTablesTaskIT {
+class UserTablesTaskIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
@@ -42,7 +41,7 @@ class TypedTablesTaskIT {
 
   @Test
   void eachEventHasOneRowAfterAReplayAFailureAndARestart() {
-    try (TypedTablesTask task = new TypedTablesTask(shop.writer())) {
+    try (UserTablesTask task = new UserTablesTask(shop.writer())) {
       shop.store("e1", "{\"cents\": 1}");
       runUntilSum(task, "1 1");
       shop.store("e1", "{\"cents\": 1}");
@@ -55,15 +54,19 @@ class TypedTablesTaskIT {
       await()
           .atMost(TIMEOUT)
           .untilAsserted(
-              () ->
-                  assertThatThrownBy(task::runOnce)
-                      .hasMessageContaining("typed table orders lacks rows"));
+              () -> {
+                task.runOnce();
+                assertThat(task.warning()).contains("migrated_own.orders", "broken");
+                assertThat(task.progress().get(0).failure())
+                    .contains("cannot be filled")
+                    .doesNotContain("broken");
+              });
       shop.run("ALTER TABLE typed_orders DROP CONSTRAINT broken");
       runUntilSum(task, "3 6");
     }
 
     shop.store("e4", "{\"cents\": 4}");
-    try (TypedTablesTask restarted = new TypedTablesTask(shop.writer())) {
+    try (UserTablesTask restarted = new UserTablesTask(shop.writer())) {
       runUntilSum(restarted, "4 10");
     }
   }
@@ -77,7 +80,7 @@ class TypedTablesTaskIT {
         CREATE MATERIALIZED VIEW slow ENGINE = Null AS SELECT org FROM typed_blocked
         WHERE length(org) IN (SELECT sleep(1) + 1 FROM system.numbers SETTINGS max_block_size = 1)""");
     String inserts = "query_kind = 'Insert' AND position(query, 'typed_blocked') > 0";
-    try (TypedTablesTask task = new TypedTablesTask(shop.writer())) {
+    try (UserTablesTask task = new UserTablesTask(shop.writer())) {
       shop.store("e1", "{\"cents\": 1}");
       runUntilSum(task, "1 1");
       shop.store("e2", "{\"cents\": 2}");
@@ -100,8 +103,8 @@ class TypedTablesTaskIT {
         SELECT 'custom-shop', toString(number), toDateTime('2024-01-01') + number, '{"cents": 2}' FROM numbers(%d, %d)""";
     shop.run(events.formatted(0, 120_000));
     try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl());
-        TypedTablesTask task =
-            new TypedTablesTask(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()))) {
+        UserTablesTask task =
+            new UserTablesTask(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()))) {
       runUntilSum(task, "120000 240000");
       // The run that adds this event starts after the comparison has ended.
       shop.run(events.formatted(120_000, 1));
@@ -115,7 +118,7 @@ class TypedTablesTaskIT {
   }
 
   /** Runs rounds until the table has this number of rows and this sum, and the task is healthy. */
-  private void runUntilSum(TypedTablesTask task, String rowsAndSum) {
+  private void runUntilSum(UserTablesTask task, String rowsAndSum) {
     await()
         .atMost(TIMEOUT)
         .ignoreException(HooklineException.class)
@@ -124,6 +127,7 @@ class TypedTablesTaskIT {
               task.runOnce();
               assertThat(shop.run(SUM)).containsExactly(rowsAndSum);
               assertThat(task.warning()).isEmpty();
+              assertThat(task.progress()).anyMatch(table -> table.watermark().oldest() > 0);
             });
   }
 }

@@ -1,0 +1,106 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableComparison;
+import dev.hookline.tables.TableComparison.Scope;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableState;
+import dev.hookline.tables.UserTables;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Extends the audit of the events to the users' tables, which the worker fills a little later. */
+final class TableAudit {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+  /** A worker that adds no row for this long is not about to add the missing ones. */
+  private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(1);
+
+  private static final Instant END_OF_TIME = Instant.parse("2262-01-01T00:00:00Z");
+
+  private final ClickHouseClient clickHouse;
+  private final UserTables tables;
+
+  TableAudit(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+    this.tables = new UserTables(clickHouse);
+  }
+
+  /** Compares rows and values. It waits for missing rows as long as the worker is adding some. */
+  AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
+    Scope scope = scope(events, events.since().isPresent());
+    TableComparison rows = tables.compareRows(scope, name -> true);
+    Duration idle = Duration.ZERO;
+    // Any difference is checked again, because a query does not read two tables at one instant.
+    boolean isFinal = rows.differing() == 0;
+    while (!isFinal) {
+      Duration pause = POLL_INTERVAL.plus(idle);
+      boolean hasTimeLeft = waits.sleep(pause);
+      long missingBefore = rows.missing();
+      rows = tables.compareRows(scope, name -> true);
+      idle = rows.missing() < missingBefore ? Duration.ZERO : idle.plus(pause);
+      isFinal = rows.missing() == 0 || idle.compareTo(MAX_IDLE_TIME) >= 0 || !hasTimeLeft;
+    }
+    TableComparison values = tables.compareValues(scope);
+    return events.with(
+        rows.plus(values.differing() == 0 ? values : tables.compareValues(scope)),
+        events.coverage());
+  }
+
+  /**
+   * Compares the rows of the audited events in each table that the worker reports as complete.
+   *
+   * @param ifBehind the coverage if a table is not complete, which must not advance the audited
+   *     time
+   */
+  AuditReport compareNew(
+      AuditReport events,
+      Supplier<List<TableProgress>> progress,
+      AuditReport.Coverage ifBehind,
+      Sleeper sleeper)
+      throws InterruptedException {
+    if (tables.states(List.of()).isEmpty()) {
+      return events;
+    }
+    long stored = tables.now();
+    sleeper.pollUntil(
+        sleeper.nanoTime() + TableState.MAX_LAG.toNanos(),
+        POLL_INTERVAL,
+        () -> behind(stored, progress).noneMatch(TableState::isUpToDate));
+    List<String> skipped = behind(stored, progress).map(TableState::name).toList();
+    TableComparison rows =
+        events.offsets().size() == 0
+            ? TableComparison.NONE
+            : tables.compareRows(scope(events, true), name -> !skipped.contains(name));
+    return events.with(rows, skipped.isEmpty() ? events.coverage() : ifBehind);
+  }
+
+  /** Returns whether no table would keep an audit from advancing the audited time. */
+  boolean isUpToDate(Supplier<List<TableProgress>> progress) {
+    return behind(Long.MAX_VALUE, progress).allMatch(TableState::isUpToDate);
+  }
+
+  private Stream<TableState> behind(long time, Supplier<List<TableProgress>> progress) {
+    return tables.states(progress.get()).stream()
+        .filter(table -> !table.hasSchedule() && table.watermark().oldest() < time);
+  }
+
+  private Scope scope(AuditReport events, boolean isPartial) {
+    Sql inRange = Sql.of(events.offsets().containsSql()).bindAll(events.offsets().parameters());
+    // The worker vouches for all rows of a continuous audit, whatever the gateways' clocks say.
+    Instant before = events.coverage().continuous() ? END_OF_TIME : events.coverage().startedAt();
+    StoredLosses losses = StoredLosses.read(clickHouse);
+    return new Scope(
+        before,
+        isPartial ? Optional.of(inRange) : Optional.empty(),
+        Stream.concat(losses.partitions().stream(), losses.acceptedPartitions().stream()).toList());
+  }
+}

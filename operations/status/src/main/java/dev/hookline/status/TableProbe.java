@@ -1,0 +1,75 @@
+package dev.hookline.status;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.status.Observation.Concern;
+import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.OldestRefresh;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableState;
+import dev.hookline.tables.UserTables;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the users' tables that are broken or lag. ClickHouse lists them, and the worker knows their
+ * progress.
+ */
+final class TableProbe {
+
+  private static final ObjectMapper JSON =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  private static final String BEHIND =
+      "The worker has not yet brought %s up to date. If this lasts, check its 'tables' task with 'hookline status', and run 'hookline migrate'.";
+
+  private TableProbe() {}
+
+  /** Reads the tables. Without a worker, none of them is known to be up to date. */
+  static List<Observation> read(ClickHouseClient clickHouse, Optional<URI> worker) {
+    try {
+      String progress = worker.flatMap(address -> Health.body(address, "/tables")).orElse("[]");
+      return evaluate(
+          new UserTables(clickHouse)
+              .states(List.of(JSON.readValue(progress, TableProgress[].class))));
+    } catch (IOException | HooklineException e) {
+      return List.of(
+          new Concern(
+              Completeness.warning(
+                  "Status unknown",
+                  "The typed and derived tables could not be checked: " + e.getMessage())));
+    }
+  }
+
+  static List<Observation> evaluate(List<TableState> tables) {
+    List<Observation> found = new ArrayList<>();
+    List<String> failures =
+        tables.stream().map(TableState::failure).filter(text -> !text.isEmpty()).toList();
+    found.add(new Measurement(Figure.BROKEN_TABLES, failures.size()));
+    if (!failures.isEmpty()) {
+      found.add(new Concern(Completeness.bad("A table is broken", String.join(" ", failures))));
+    }
+    String lagging =
+        tables.stream()
+            .filter(table -> table.failure().isEmpty() && !table.isUpToDate())
+            .map(TableState::name)
+            .collect(Collectors.joining(", "));
+    if (!lagging.isEmpty()) {
+      found.add(new Concern(Completeness.warning("Data is behind", BEHIND.formatted(lagging))));
+    }
+    tables.stream()
+        .filter(TableState::hasSchedule)
+        .min(Comparator.comparingLong(TableState::due))
+        .ifPresent(
+            table -> found.add(new OldestRefresh(table.name(), Instant.ofEpochMilli(table.due()))));
+    return found;
+  }
+}

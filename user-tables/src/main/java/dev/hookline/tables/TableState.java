@@ -1,0 +1,39 @@
+package dev.hookline.tables;
+
+import java.time.Duration;
+
+/**
+ * How complete one of the users' tables is now, whatever its kind.
+ *
+ * @param name as the analyst writes it, such as {@code hookline_own.orders}
+ * @param word by which {@link dev.hookline.clients.clickhouse.QueryWords} shows that a query reads
+ *     the table
+ * @param due the time that the watermark should have reached: the present, or the start of the last
+ *     refresh if the table has a schedule
+ * @param failure see {@link TableProgress}
+ */
+public record TableState(
+    String name, String word, boolean hasSchedule, Watermark watermark, long due, String failure) {
+
+  /** A table usually follows its source within a few seconds. */
+  public static final Duration MAX_LAG = Duration.ofSeconds(30);
+
+  /**
+   * Returns whether the table works, and lags by at most {@link #MAX_LAG} for every organisation.
+   */
+  public boolean isUpToDate() {
+    return failure.isEmpty() && isRecent(watermark.oldest(), due);
+  }
+
+  /** Like {@link #isUpToDate()}, for one organisation. */
+  public boolean isUpToDate(String org) {
+    return failure.isEmpty() && isRecent(watermark.of(org), due);
+  }
+
+  /**
+   * Returns whether a watermark's time is known, and at most {@link #MAX_LAG} before another time.
+   */
+  public static boolean isRecent(long time, long due) {
+    return time > 0 && due - time <= MAX_LAG.toMillis();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.hookline.tables;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.TableComparison.Scope;
+import dev.hookline.tables.derived.DerivedTable;
+import dev.hookline.tables.typed.EventPosition;
+import dev.hookline.tables.typed.LostRowFinder;
+import dev.hookline.tables.typed.TypedTable;
+import dev.hookline.tables.typed.TypedTableAuditor;
+import dev.hookline.tables.typed.TypedTables;
+import dev.hookline.tables.typed.TypedViewInstaller;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * What the other modules need of the users' tables, whatever their kind: how complete they are, how
+ * they differ from their source, and their repair. Reading needs the auditor's client, and
+ * repairing the writer's.
+ */
+public final class UserTables {
+
+  private final ClickHouseClient client;
+
+  /** Creates an instance, without contacting ClickHouse. */
+  public UserTables(ClickHouseClient client) {
+    this.client = client;
+  }
+
+  /** Returns the present on the clock of the watermarks. */
+  public long now() {
+    return client.one(Sql.of("SELECT toUnixTimestamp64Milli(now64(3))"), Long.class);
+  }
+
+  /**
+   * Returns the state of each table that exists now.
+   *
+   * @param reported by {@link TableUpdater#progress}. A table that it lacks, or that has changed
+   *     since, has an unknown watermark
+   */
+  public List<TableState> states(List<TableProgress> reported) {
+    List<TableState> states = new ArrayList<>();
+    List<TypedTable> typed = TypedTables.list(client);
+    List<String> outdated = TypedViewInstaller.outdated(client, typed);
+    long now = typed.isEmpty() ? 0 : now();
+    for (TypedTable table : typed) {
+      TableProgress progress = find(reported, table.checksum());
+      Watermark watermark =
+          outdated.contains(table.name()) ? Watermark.UNKNOWN : progress.watermark();
+      states.add(
+          new TableState(
+              view(table), table.storedName(), false, watermark, now, progress.failure()));
+    }
+    for (DerivedTable table : DerivedTable.list(client)) {
+      TableProgress progress = find(reported, table.uuid());
+      states.add(
+          new TableState(
+              table.view(),
+              table.view(),
+              true,
+              progress.watermark(),
+              progress.refreshedAt(),
+              table.failure()));
+    }
+    return states;
+  }
+
+  /**
+   * Checks that each event has exactly one row in each of its tables. A table with a schedule is
+   * not compared, because each refresh computes it anew.
+   *
+   * @param names selects the tables by {@link TableState#name}
+   */
+  public TableComparison compareRows(Scope scope, Predicate<String> names) {
+    return audit(scope, names, TypedTableAuditor::compareRows);
+  }
+
+  /** Compares the values of the existing rows with the payloads that still exist. */
+  public TableComparison compareValues(Scope scope) {
+    return audit(scope, name -> true, TypedTableAuditor::compareValues);
+  }
+
+  /**
+   * Adds the missing rows now, also of restored events, which the worker would find only in its
+   * daily comparison. Afterwards, apply the erasures and {@link #refresh}.
+   *
+   * @return a message for each table that could not be filled
+   */
+  public List<String> fill() {
+    return TypedTables.fill(
+        client, EventPosition.read(client).lastBlocks().keySet(), Sql.of("true"));
+  }
+
+  /** Writes the rows again whose values differ from their payloads, and returns their number. */
+  public long correctValues() {
+    Scope all = new Scope(Instant.ofEpochMilli(now()), Optional.empty(), List.of());
+    return audit(all, name -> true, TypedTableAuditor::correctValues).wrong();
+  }
+
+  /**
+   * Computes the tables with a schedule again. The consumer gets a line for each that is emptied
+   * meanwhile.
+   */
+  public void refresh(Consumer<String> warnings) {
+    new TableErasure(client, warnings).refreshOrEmpty();
+  }
+
+  /** Returns a message for each table that has lost rows which only a backup can bring back. */
+  public List<String> findLostRows() {
+    List<String> messages = new ArrayList<>();
+    for (TypedTable table : TypedTables.list(client)) {
+      long rows = new LostRowFinder(client, table).countAll();
+      if (rows > 0) {
+        messages.add(LostRowFinder.describe(view(table), rows));
+      }
+    }
+    return messages;
+  }
+
+  /**
+   * Accepts the loss of those rows, so that their values read as NULL, and returns their number.
+   */
+  public long acceptLostRows() {
+    return TypedTables.list(client).stream()
+        .mapToLong(table -> new LostRowFinder(client, table).accept())
+        .sum();
+  }
+
+  private TableComparison audit(
+      Scope scope, Predicate<String> names, Function<TypedTableAuditor, TableComparison> check) {
+    TableComparison all = TableComparison.NONE;
+    for (TypedTable table : TypedTables.list(client)) {
+      try {
+        if (names.test(view(table))) {
+          all = all.plus(check.apply(new TypedTableAuditor(client, table, scope)));
+        }
+      } catch (ClickHouseException e) {
+        if (!e.isRejected()) {
+          throw e;
+        }
+        // The analyst reads the audit's report, and the error's message can quote a payload.
+        String example =
+            "%s cannot be read (ClickHouse's error %d); see 'hookline status'"
+                .formatted(view(table), e.code());
+        all = all.plus(new TableComparison(0, 0, 1, List.of(example)));
+      }
+    }
+    return all;
+  }
+
+  private String view(TypedTable table) {
+    return client.database() + "_own." + table.name();
+  }
+
+  private static TableProgress find(List<TableProgress> reported, String id) {
+    return reported.stream()
+        .filter(table -> table.id().equals(id))
+        .findAny()
+        .orElse(TableProgress.unknown(id));
+  }
+}

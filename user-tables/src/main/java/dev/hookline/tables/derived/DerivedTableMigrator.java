@@ -1,0 +1,188 @@
+package dev.hookline.tables.derived;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.config.Durations;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.tables.TableFolder;
+import dev.hookline.tables.typed.TypedTable;
+import dev.hookline.tables.typed.TypedTables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Makes the derived tables match their files. A new definition gets the prefix {@code _new_}, and
+ * replaces the old table after its first refresh. So a bad file keeps its old table, and a run that
+ * was killed can be repeated.
+ */
+public final class DerivedTableMigrator {
+
+  private static final int MAX_FILE_BYTES = 32 * 1024;
+  private static final Pattern EVERY =
+      Pattern.compile("(?m)^\\s*--\\s*every:\\s*([1-9]\\d{0,2} ?(?:s|min|h|d))\\s*$");
+
+  private final ClickHouseClient client;
+  private final String database;
+  private final Consumer<String> report;
+
+  /**
+   * Takes the migration user's client, whose timeout also limits each wait for a refresh.
+   *
+   * @param report gets a line for each table that has changed
+   */
+  public DerivedTableMigrator(ClickHouseClient client, Consumer<String> report) {
+    // Any number that is computed from a column such as org has the type LowCardinality.
+    this.client = client.withSettings(Map.of("allow_suspicious_low_cardinality_types", "1"));
+    this.database = client.database() + "_own";
+    this.report = report;
+  }
+
+  /** Drops the tables whose file was deleted, and what a killed run has left. */
+  public void dropObsolete(TableFolder folder) {
+    for (DerivedTable table : DerivedTable.listWithStaging(client)) {
+      if (folder.entries().contains(folder.path().resolve(table.name() + ".sql"))) {
+        continue;
+      }
+      Optional<String> reason = folder.reasonToKeep(table.file());
+      if (reason.isPresent() && !table.isStaging()) {
+        report.accept("kept " + table.view() + reason.get());
+      } else {
+        execute("DROP TABLE IF EXISTS " + table.view() + " SYNC");
+        report.accept("dropped " + table.view() + ", which has no file");
+      }
+    }
+  }
+
+  /**
+   * Creates a table. It replaces the table if it does not refresh, or if its file or a typed table
+   * that it reads has changed.
+   *
+   * @throws HooklineException if the file is invalid, or the first refresh fails
+   */
+  public void apply(String name, Path file) throws IOException {
+    String definition = definition(file);
+    String inputs =
+        TypedTables.readBy(definition, client).stream()
+            .map(TypedTable::checksum)
+            .collect(Collectors.joining());
+    String checksum = ContentHash.of((definition + inputs).getBytes(UTF_8));
+    String comment = "Managed by hookline migrate: " + file + ", checksum " + checksum;
+    Optional<DerivedTable> old =
+        DerivedTable.list(client).stream().filter(table -> table.name().equals(name)).findAny();
+    if (old.filter(
+            table ->
+                table.comment().equals(comment) && table.failure().isEmpty() && table.rows() >= 0)
+        .isEmpty()) {
+      install(name, definition + " COMMENT " + Literals.of(comment), old.isPresent());
+    }
+  }
+
+  /**
+   * Empties each table that reads a column or a typed table that no longer exists, because it may
+   * have copied values that the files no longer show.
+   *
+   * @return the emptied tables
+   */
+  public List<DerivedTable> emptyBroken() {
+    List<DerivedTable> broken =
+        DerivedTable.list(client).stream().filter(this::hasLostInput).toList();
+    for (DerivedTable table : broken) {
+      // The status reports a stopped table at once, and not only after its next refresh.
+      execute("SYSTEM STOP VIEW " + table.view());
+      execute("TRUNCATE TABLE " + table.view());
+    }
+    return broken;
+  }
+
+  private boolean hasLostInput(DerivedTable table) {
+    try {
+      return table.query().contains(database)
+          && !columnsOf("(" + table.query() + ")").containsAll(columnsOf(table.view()));
+    } catch (ClickHouseException e) {
+      return e.code() == ClickHouseException.UNKNOWN_IDENTIFIER
+          || e.code() == ClickHouseException.UNKNOWN_TABLE;
+    }
+  }
+
+  private List<String> columnsOf(String relation) {
+    List<String> names = new ArrayList<>();
+    client.forEachRow(Sql.of("DESCRIBE " + relation), row -> names.add(row.path("name").asText()));
+    return names;
+  }
+
+  /** Returns the part of CREATE MATERIALIZED VIEW between the name and the comment. */
+  private String definition(Path file) throws IOException {
+    require(Files.size(file) <= MAX_FILE_BYTES, "it is over 32 KiB; shorten it");
+    String text = Files.readString(file).replace("\uFEFF", "");
+    Matcher every = EVERY.matcher(text);
+    require(every.find(), "'every' must be 1 to 999 s, min, h or d; write '-- every: 5min'");
+    // ClickHouse prints one statement with balanced brackets, which cannot end the view's query.
+    Sql format = Sql.of("SELECT formatQuery({text:String})").bind("text", text);
+    String select = client.one(format, String.class);
+    require(select.matches("(?s)[(\\s]*(SELECT|WITH)\\b.*"), "the statement must be a SELECT");
+    String withoutTypedTables = select;
+    for (TypedTable typed : TypedTables.list(client)) {
+      withoutTypedTables =
+          withoutTypedTables.replaceAll(
+              database + "\\." + typed.name() + (typed.hasKey() ? "(_current)?" : "") + "\\b", "");
+    }
+    // After an erasure, the other table could be refreshed later than this table.
+    require(
+        !withoutTypedTables.contains(database) && !select.matches("(?s).*\\bmerge\\(.*"),
+        "it must not read a derived table, or use merge(); read the views or a typed table");
+    return """
+        REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()
+        DEFINER = hookline_tables SQL SECURITY DEFINER AS (%s)"""
+        .formatted(Durations.parse(every.group(1)).toSeconds(), select);
+  }
+
+  private void install(String name, String definition, boolean replace) {
+    String table = database + "." + name;
+    String staging = database + "._new_" + name;
+    execute("CREATE DATABASE IF NOT EXISTS " + database);
+    execute("CREATE MATERIALIZED VIEW " + staging + " " + definition);
+    try {
+      String note = awaitRefresh(staging) ? "" : "; its first refresh is still running";
+      // RENAME fails if a table that Hookline did not make has the name.
+      String swap = replace ? "EXCHANGE TABLES %s AND %s" : "RENAME TABLE %s TO %s";
+      execute(swap.formatted(staging, table));
+      report.accept((replace ? "replaced " : "created ") + table + note);
+    } finally {
+      execute("DROP TABLE IF EXISTS " + staging + " SYNC");
+    }
+  }
+
+  private boolean awaitRefresh(String view) {
+    try {
+      execute("SYSTEM WAIT VIEW " + view);
+      return true;
+    } catch (ClickHouseException e) {
+      require(!e.isRejected(), e.getMessage());
+      return false;
+    }
+  }
+
+  private void execute(String statement) {
+    client.execute(Sql.of(statement));
+  }
+
+  private static void require(boolean condition, String problem) {
+    if (!condition) {
+      throw HooklineException.error(problem);
+    }
+  }
+}

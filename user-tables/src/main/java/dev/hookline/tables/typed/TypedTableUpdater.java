@@ -1,0 +1,70 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.Watermark;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Fills one typed table in short runs, and starts over after a failure. Thread-safe. */
+public final class TypedTableUpdater {
+
+  /** A run starts no statement after this time, because new events and other tables may wait. */
+  private static final Duration RUN_TIME = Duration.ofSeconds(3);
+
+  private final ClickHouseClient writer;
+  private final TypedTable table;
+  private CompletableFuture<Void> run = CompletableFuture.completedFuture(null);
+  private @Nullable TypedTableFiller filler;
+  private volatile TableProgress progress;
+  private volatile String error = "";
+
+  /** Creates an instance, without contacting ClickHouse. */
+  public TypedTableUpdater(ClickHouseClient writer, TypedTable table) {
+    this.writer = writer;
+    this.table = table;
+    this.progress = TableProgress.unknown(table.checksum());
+  }
+
+  /** Starts a run up to the position, unless the previous run has not ended. */
+  public synchronized void startIfIdle(EventPosition position, Executor executor) {
+    if (run.isDone()) {
+      run = CompletableFuture.runAsync(() -> fill(position), executor);
+    }
+  }
+
+  /** Returns the progress after the last run. */
+  public TableProgress progress() {
+    return progress;
+  }
+
+  /** Returns the last run's error, which may quote a payload, or an empty string. */
+  public String error() {
+    return error;
+  }
+
+  private void fill(EventPosition position) {
+    String view = writer.database() + "_own." + table.name();
+    try {
+      if (filler == null || !filler.canContinue(position)) {
+        progress = new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, progress.failure());
+        filler = new TypedTableFiller(writer, table, position);
+      }
+      filler.fill(position, RUN_TIME);
+      long lost = filler.lostRows();
+      String failure = lost == 0 ? "" : LostRowFinder.describe(view, lost);
+      progress =
+          new TableProgress(progress.id(), filler.watermark(), 0, filler.generation(), failure);
+      error = "";
+    } catch (RuntimeException e) {
+      filler = null;
+      error = "cannot fill %s: %.300s".formatted(view, e.getMessage());
+      String failure =
+          view
+              + " cannot be filled. Run 'hookline migrate', or remove the cause that 'hookline status' shows.";
+      progress = new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, failure);
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Creates and drops the views of typed tables. The comment of a table's main view has a checksum of
+ * the definition, and names the file that it came from.
+ */
+public final class TypedViewInstaller {
+
+  private static final String CREATE_VIEW =
+      "CREATE OR REPLACE VIEW %s DEFINER = hookline_auditor SQL SECURITY DEFINER AS (%s) COMMENT %s";
+
+  private static final String VIEW_COMMENT = "Typed table of Hookline, revision ";
+  private static final String CURRENT_COMMENT = "Current state of a typed table of Hookline";
+  private static final String FILE = ", file ";
+
+  private static final String VIEWS_WITH_CLAUSE =
+      """
+      SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
+          AND startsWith(comment, {comment:String}) AND position(create_table_query, {clause:String}) > 0""";
+
+  private final ClickHouseClient client;
+  private final Consumer<String> ddl;
+
+  /** Takes a function that runs a statement on all replicas. */
+  TypedViewInstaller(ClickHouseClient client, Consumer<String> ddl) {
+    this.client = client;
+    this.ddl = ddl;
+  }
+
+  /** Returns the names of the tables whose views still follow an earlier definition. */
+  public static List<String> outdated(ClickHouseClient client, List<TypedTable> tables) {
+    String names =
+        """
+        SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
+            AND startsWith(comment, {comment:String}) AND NOT multiSearchAny(comment, {current:Array(String)})""";
+    List<String> current = tables.stream().map(TypedTable::checksum).toList();
+    return tables.isEmpty()
+        ? List.of()
+        : client.strings(Sql.of(names).bind("comment", VIEW_COMMENT).bind("current", current));
+  }
+
+  /** Returns the names of the tables whose view was created with this clause. */
+  List<String> createdWith(String clause) {
+    return client.strings(
+        Sql.of(VIEWS_WITH_CLAUSE).bind("comment", VIEW_COMMENT).bind("clause", clause));
+  }
+
+  /** Fails if another table has the name of one of the views. */
+  void requireFreeNames(TypedTable table) {
+    requireFree(table.name(), VIEW_COMMENT, "rename the file");
+    if (table.hasKey()) {
+      requireFree(
+          table.name() + TypedTable.CURRENT,
+          CURRENT_COMMENT,
+          "rename one of the two, or remove 'key'");
+    }
+  }
+
+  boolean isInstalled(TypedTable table, String file) {
+    return storedComment(table.name()).equals(Optional.of(comment(table, file)))
+        && hasCurrentView(table) == table.hasKey();
+  }
+
+  /** Returns the file of the views, which is "" for those of 0.5.0; empty if there is no view. */
+  Optional<String> file(TypedTable table) {
+    return storedComment(table.name())
+        .filter(comment -> comment.startsWith(VIEW_COMMENT))
+        .map(comment -> comment.contains(FILE) ? comment.split(FILE, 2)[1] : "");
+  }
+
+  /** The view of the events comes last, because its comment says that both are up to date. */
+  void install(TypedTable table, String file) {
+    TypedViews queries = new TypedViews(client.database(), table);
+    ddl.accept("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
+    if (table.hasKey()) {
+      create(table.name() + TypedTable.CURRENT, queries.current(), CURRENT_COMMENT);
+    } else {
+      dropCurrentView(table);
+    }
+    create(table.name(), queries.events(), comment(table, file));
+  }
+
+  /** Drops the table's views, but no other table that has taken one of their names. */
+  void drop(TypedTable table) {
+    dropCurrentView(table);
+    if (file(table).isPresent()) {
+      ddl.accept("DROP VIEW IF EXISTS " + qualified(table.name()));
+    }
+  }
+
+  String qualified(String name) {
+    return client.database() + "_own." + name;
+  }
+
+  private void create(String name, String query, String comment) {
+    ddl.accept(CREATE_VIEW.formatted(qualified(name), query, Literals.of(comment)));
+  }
+
+  private void dropCurrentView(TypedTable table) {
+    if (hasCurrentView(table)) {
+      ddl.accept("DROP VIEW IF EXISTS " + qualified(table.name() + TypedTable.CURRENT));
+    }
+  }
+
+  private void requireFree(String name, String comment, String advice) {
+    if (storedComment(name).filter(found -> !found.startsWith(comment)).isPresent()) {
+      throw HooklineException.error(qualified(name) + " exists, and is another table; " + advice);
+    }
+  }
+
+  private boolean hasCurrentView(TypedTable table) {
+    return storedComment(table.name() + TypedTable.CURRENT).equals(Optional.of(CURRENT_COMMENT));
+  }
+
+  private static String comment(TypedTable table, String file) {
+    return VIEW_COMMENT + table.revision() + ", checksum " + table.checksum() + FILE + file;
+  }
+
+  private Optional<String> storedComment(String name) {
+    String comment =
+        "SELECT comment FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
+    return client.strings(Sql.of(comment).bind("name", name)).stream().findAny();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.hookline.tables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.typed.Shop;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class UserTablesIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final TableComparison.Scope ALL =
+      new TableComparison.Scope(Instant.parse("2100-01-01T00:00:00Z"), Optional.empty(), List.of());
+
+  @TempDir Path folder;
+  private Shop shop;
+  private UserTables tables;
+  private TableUpdater updater;
+
+  @BeforeEach
+  void create() throws IOException {
+    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    tables = new UserTables(shop.writer());
+    updater = new TableUpdater(shop.writer(), Runnable::run);
+    shop.store("e1", "{\"cents\": 7, \"l\": [1, null]}");
+    shop.store("e2", "{\"cents\": 5}");
+  }
+
+  @AfterEach
+  void drop() {
+    shop.drop();
+  }
+
+  @Test
+  void theComparisonFindsMissingWrongAndSurplusRows() throws IOException {
+    shop.apply(Shop.FILE + "  l: {path: l.*, type: Int64}");
+    assertThat(compare()).isEqualTo(new TableComparison(2, 0, 0, List.of()));
+
+    shop.run("DELETE FROM typed_orders WHERE event_id = 'e1'");
+    shop.run("INSERT INTO typed_orders SELECT * REPLACE (NULL AS int64_cents) FROM typed_orders");
+    assertThat(compare().examples())
+        .satisfiesExactly(
+            example -> assertThat(example).contains("1 missing row", "e1"),
+            example -> assertThat(example).contains("1 wrong row", "e2"));
+
+    assertThat(tables.fill()).isEmpty();
+    assertThat(tables.correctValues()).isOne();
+    assertThat(shop.read("cents")).containsExactly("7", "5");
+    assertThat(compare().differing()).isZero();
+
+    shop.expirePayloads();
+    shop.run(
+        "INSERT INTO typed_orders SELECT * REPLACE (toDateTime('2020-01-01') AS payload_time) FROM typed_orders");
+    assertThat(compare().examples())
+        .singleElement()
+        .asString()
+        .contains("2 surplus rows in partition 202001");
+  }
+
+  @Test
+  void aRowThatVanishesAfterItsPayloadIsALossUntilItIsAccepted() throws IOException {
+    shop.fill();
+    shop.expirePayloads();
+    shop.run("DELETE FROM typed_orders WHERE event_id = 'e1'");
+
+    shop.apply(Shop.FILE + "types: [paid]");
+    tables.fill();
+    assertThat(poll("orders").failure()).contains("has lost 1 row");
+    assertThat(tables.findLostRows()).hasSize(1);
+
+    assertThat(tables.acceptLostRows()).isOne();
+    await().atMost(Duration.ofMinutes(2)).until(() -> poll("orders").isUpToDate());
+    assertThat(shop.read("cents")).containsExactly("NULL", "5");
+  }
+
+  @Test
+  void aPayloadThatExpiredBeforeTheTableHadItsTypeIsNoLoss() throws IOException {
+    shop.drop();
+    shop.apply(Shop.FILE + "types: [refunded]");
+    shop.expirePayloads();
+
+    shop.apply(Shop.FILE);
+
+    assertThat(poll("orders").isUpToDate()).isTrue();
+    assertThat(shop.read("cents")).containsExactly("NULL", "NULL");
+  }
+
+  @Test
+  void theProgressOfAnEarlierDefinitionDoesNotCount() throws IOException {
+    assertThat(poll("orders").isUpToDate()).isTrue();
+    shop.apply(Shop.FILE + "types: [paid]");
+    assertThat(tables.states(updater.progress()))
+        .singleElement()
+        .matches(table -> !table.isUpToDate());
+  }
+
+  @Test
+  void aDerivedTableIsRefreshedIfItReadAnIncompleteTableOrWasEmptied() throws IOException {
+    Files.writeString(
+        folder.resolve("total.sql"),
+        "-- every: 999d\nSELECT ifNull(sum(cents), 0) AS cents FROM migrated_own.orders");
+    shop.apply(Shop.FILE);
+    assertThat(shop.run("SELECT * FROM migrated_own.total")).containsExactly("0");
+    assertTotalOnceUpToDate();
+
+    shop.run("TRUNCATE TABLE migrated_own.total");
+    assertTotalOnceUpToDate();
+
+    shop.store("e3", "{\"cents\": 1}");
+    long stored = tables.now();
+    assertThat(poll("orders").watermark().oldest()).isGreaterThanOrEqualTo(stored);
+    assertThat(poll("total").watermark().oldest()).isLessThan(stored);
+  }
+
+  private void assertTotalOnceUpToDate() {
+    await().atMost(Duration.ofMinutes(2)).until(() -> poll("total").isUpToDate());
+    assertThat(shop.run("SELECT * FROM migrated_own.total")).containsExactly("12");
+  }
+
+  private TableState poll(String name) {
+    updater.poll();
+    return tables.states(updater.progress()).stream()
+        .filter(table -> table.name().endsWith("." + name))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private TableComparison compare() {
+    return tables.compareRows(ALL, name -> true).plus(tables.compareValues(ALL));
+  }
+}

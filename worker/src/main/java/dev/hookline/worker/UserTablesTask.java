@@ -1,0 +1,47 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableUpdater;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Runs the {@link TableUpdater}. A broken table does not fail the task, because a worker that is
+ * not ready would stop a deployment. The status reads each table's progress instead.
+ */
+final class UserTablesTask implements PeriodicTask {
+
+  static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** Each statement uses one of ClickHouse's cores. */
+  private static final int MAX_CONCURRENT_FILLS = 4;
+
+  private final ExecutorService executor = Executors.newFixedThreadPool(MAX_CONCURRENT_FILLS);
+  private final TableUpdater updater;
+
+  UserTablesTask(ClickHouseClient writer) {
+    this.updater = new TableUpdater(writer, executor);
+  }
+
+  @Override
+  public void runOnce() {
+    updater.poll();
+  }
+
+  List<TableProgress> progress() {
+    return updater.progress();
+  }
+
+  @Override
+  public String warning() {
+    return String.join("; ", updater.errors());
+  }
+
+  @Override
+  public void close() {
+    executor.shutdownNow();
+  }
+}
