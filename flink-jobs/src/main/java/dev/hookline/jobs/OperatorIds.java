@@ -18,6 +18,9 @@ public final class OperatorIds {
   /** Drops duplicates; its state is the first delivery of each identity. */
   public static final String DEDUP = "drop-duplicates";
 
+  /** Drops the events that ClickHouse already has; no state. */
+  public static final String SKIP_STORED = "skip-stored";
+
   /** Writes {@code normalized_events}. */
   public static final String EVENTS_SINK = "normalized-events";
 

@@ -38,8 +38,8 @@ import org.apache.flink.util.OutputTag;
  *        ╪ keyBy identity                                      │
  *  drop-duplicates ────────────────────────────────────────────┤ Reject
  *        │ EncodedEvent, each once                             │
- *        ├──────────► normalized_events                        │
- *        ├──────────► objects: pull_requests, pushes, …        │
+ *        ├─ skip-stored ─┬─► normalized_events                 │
+ *        │               └─► objects: pull_requests, pushes, … │
  *  contributions      on-time events that count for a person   │
  *        │ Contribution, without payload                       │
  *        ╪ keyBy (org, source, person)                         │
@@ -63,7 +63,8 @@ public final class WebhookPipeline {
    * Adds the job to an environment, which the caller executes.
    *
    * @param topic reads the topic's metadata, which {@link TopicGuard} compares with its state
-   * @param stored provides the initial state if the job starts without a checkpoint
+   * @param stored provides the initial state if the job starts without a checkpoint, and tells
+   *     which events are already stored
    */
   public static void define(
       StreamExecutionEnvironment env,
@@ -104,9 +105,12 @@ public final class WebhookPipeline {
                         config.dedupHorizon().stateTtlFor(topic, config.kafka().topic()), REJECTS),
                     stored))
             .uid(OperatorIds.DEDUP);
-    write(events, sinks.events(), OperatorIds.EVENTS_SINK);
-    write(events, sinks.objects(), OperatorIds.OBJECTS_SINK);
+    DataStream<EncodedEvent> unstored =
+        withId(OperatorIds.SKIP_STORED, events.filter(stored.skipStoredEvents()));
+    write(unstored, sinks.events(), OperatorIds.EVENTS_SINK);
+    write(unstored, sinks.objects(), OperatorIds.OBJECTS_SINK);
 
+    // The windows also need the stored events, because their state is as old as the checkpoint.
     SingleOutputStreamOperator<PersonHour> hours = aggregateHours(events, config, stored);
     write(hours, sinks.hours(), OperatorIds.HOURS_SINK);
 

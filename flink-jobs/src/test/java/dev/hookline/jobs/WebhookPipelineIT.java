@@ -139,13 +139,13 @@ class WebhookPipelineIT extends PipelineFixture {
     List<String> before = hourlyRows();
     filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
     job.stop();
-    startFrom(older);
     append(merged("d", now));
+    startFrom(older);
     awaitEvents(4);
     awaitWindowed(4);
     assertThat(hourlyRows()).containsAll(before);
-    // Event c is in two blocks, because it was read again after the restore.
-    awaitCountedByHour(5);
+    job.stop(); // so that every block is inserted
+    assertThat(number("SELECT sum(events) FROM v_events_by_hour")).isEqualTo(4);
     assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
     new DerivedTableRefresher(writer, line -> {}).refreshOrEmpty(Duration.ofMinutes(2));
     assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))

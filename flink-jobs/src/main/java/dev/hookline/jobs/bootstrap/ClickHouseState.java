@@ -1,21 +1,17 @@
 package dev.hookline.jobs.bootstrap;
 
-import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
-import com.clickhouse.client.api.query.QuerySettings;
-import com.clickhouse.client.api.query.Records;
-import dev.hookline.config.Secret;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.dedup.FirstDelivery;
 import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
+import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Metric;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import org.apache.flink.api.common.functions.FilterFunction;
 import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.SerializableSupplier;
 import org.apache.flink.util.function.ThrowingConsumer;
@@ -43,10 +39,8 @@ public final class ClickHouseState implements StoredState {
           AND hour_ms >= toUnixTimestamp64Milli(now64(3)) - {max_age_ms:Int64}
       GROUP BY org, source, person_id, hour_ms""";
 
-  private final String url;
-  private final String user;
-  private final String password;
-  private final String database;
+  private final ClickHouseReader reader;
+  private final SkipStoredEvents skipStored;
   private final SerializableSupplier<Duration> stateTtl;
   private final Duration lateness;
 
@@ -62,10 +56,8 @@ public final class ClickHouseState implements StoredState {
   /** Creates a reader of the events that were received within the TTL. */
   public ClickHouseState(JobConfig config, SerializableSupplier<Duration> stateTtl) {
     JobConfig.ClickHouse server = config.clickhouse();
-    this.url = server.url().toString();
-    this.user = server.user();
-    this.password = server.password().map(Secret::reveal).orElse("");
-    this.database = server.database();
+    this.reader = new ClickHouseReader(server, QUERY_TIMEOUT);
+    this.skipStored = new SkipStoredEvents(server);
     this.stateTtl = stateTtl;
     this.lateness = config.windows().lateness();
   }
@@ -73,7 +65,7 @@ public final class ClickHouseState implements StoredState {
   @Override
   public void forEachFirstDelivery(BiConsumerWithException<String, FirstDelivery, Exception> action)
       throws Exception {
-    query(
+    reader.query(
         FIRST_DELIVERIES,
         Map.of("ttl_seconds", stateTtl.get().toSeconds()),
         row ->
@@ -87,10 +79,15 @@ public final class ClickHouseState implements StoredState {
 
   @Override
   public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception {
-    query(
+    reader.query(
         HOURS,
         Map.of("max_age_ms", stateTtl.get().plus(lateness).toMillis()),
         row -> action.accept(toPersonHour(row)));
+  }
+
+  @Override
+  public FilterFunction<EncodedEvent> skipStoredEvents() {
+    return skipStored;
   }
 
   private static PersonHour toPersonHour(GenericRecord row) {
@@ -106,39 +103,5 @@ public final class ClickHouseState implements StoredState {
         row.getString("person_id"),
         row.getLong("hour_ms"),
         new HourTotals(row.getLong("events"), sums));
-  }
-
-  @SuppressWarnings("try") // Records.close() is declared to throw Exception
-  private void query(
-      String sql, Map<String, Object> parameters, ThrowingConsumer<GenericRecord, Exception> action)
-      throws Exception {
-    // With wait_end_of_query, a failed query returns an error status instead of a truncated result.
-    QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");
-    try (Client client =
-            new Client.Builder()
-                .addEndpoint(url)
-                .setUsername(user)
-                .setPassword(password)
-                .setDefaultDatabase(database)
-                .setConnectTimeout(JobConfig.ClickHouse.REQUEST_TIMEOUT.toMillis())
-                .setSocketTimeout(QUERY_TIMEOUT.toMillis())
-                .build();
-        Records rows =
-            client
-                .queryRecords(sql, parameters, settings)
-                .get(QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-      long received = 0;
-      for (GenericRecord row : rows) {
-        action.accept(row);
-        received++;
-      }
-      // The server buffers the result on disk, and if that disk is full, it omits rows without
-      // reporting an error. So compare the number of rows with the server's own count.
-      if (received < rows.getResultRows()) {
-        throw new IOException(
-            "ClickHouse at %s sent an incomplete result (%s of %s rows); check that its disk is not full"
-                .formatted(url, received, rows.getResultRows()));
-      }
-    }
   }
 }

@@ -2,7 +2,9 @@ package dev.hookline.jobs.bootstrap;
 
 import dev.hookline.jobs.dedup.FirstDelivery;
 import dev.hookline.jobs.metrics.PersonHour;
+import dev.hookline.jobs.rows.EncodedEvent;
 import java.io.Serializable;
+import org.apache.flink.api.common.functions.FilterFunction;
 import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 
@@ -34,4 +36,12 @@ public interface StoredState extends Serializable {
 
   /** Visits the totals of each hour for which an event may still arrive. */
   void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception;
+
+  /**
+   * Returns a filter that drops the events that are already stored, which a job reads again if its
+   * checkpoint is not the newest. By default, it drops none.
+   */
+  default FilterFunction<EncodedEvent> skipStoredEvents() {
+    return event -> true;
+  }
 }

@@ -1,4 +1,4 @@
-/** Fills the state of a job that starts without a checkpoint from the events in ClickHouse. */
+/** Lets a job that lacks its newest checkpoint continue from the events in ClickHouse. */
 @NullMarked
 package dev.hookline.jobs.bootstrap;
 
