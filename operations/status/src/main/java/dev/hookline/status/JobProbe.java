@@ -28,7 +28,11 @@ final class JobProbe {
     Health health = Health.ofHttp(client.respondingUrl(), "/overview");
     found.add(new ComponentHealth(Component.FLINK, health));
     if (!health.isUp()) {
-      String problem = "Flink at " + flink + " does not report it";
+      String problem =
+          "Flink at "
+              + flink
+              + " does not report it. If the JobManager's log says that it cannot read its"
+              + " checkpoint, run 'hookline recover'";
       found.add(new ComponentHealth(Component.JOB, new Health(health.state(), problem)));
       return found;
     }
