@@ -140,7 +140,9 @@ public final class DerivedTableRefresher {
   private void empty(Table table, Instant cutoff) {
     // A truncation of the view itself would wait for all queries that read it.
     writer.execute(
-        Sql.of("TRUNCATE TABLE IF EXISTS %s.`.inner_id.%s`".formatted(database, table.id())));
+        Sql.of(
+            "TRUNCATE TABLE IF EXISTS %s.`.inner_id.%s` SETTINGS max_table_size_to_drop = 0"
+                .formatted(database, table.id())));
     if (outdated(cutoff).stream().noneMatch(other -> other.id().equals(table.id()))) {
       // The refresh has just ended, so the truncation may have removed the new result.
       command("REFRESH", table);

@@ -1,9 +1,10 @@
 package dev.hookline.tables.typed;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
-import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.WatchedMutation;
 import dev.hookline.tables.ErasureScope;
 import dev.hookline.tables.typed.TypedRowSearch.Cell;
 import dev.hookline.tables.typed.TypedRowSearch.Match;
@@ -20,8 +21,9 @@ import java.util.stream.Collectors;
 
 /**
  * Erases a person's rows in a typed table. Their texts become NULL, because they can identify the
- * person without the name, as a street address does. A number becomes NULL only if it is an erased
- * value itself. Columns marked {@code keep} stay, with placeholders in their texts. Idempotent.
+ * person without the name, as a street address does. A number or a date becomes NULL only if it is
+ * an erased value itself. Columns marked {@code keep} stay, with placeholders in their texts.
+ * Idempotent.
  *
  * <p>A row whose event still has its payload is left alone, so that the two never differ.
  */
@@ -30,7 +32,8 @@ public final class TypedRowEraser {
   private static final int MAX_IDS = 1_000;
 
   private static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
-  private static final Pattern ERASABLE_TYPE = Pattern.compile("String|U?Int|Float|Decimal");
+  private static final Duration MAX_MUTATION_IDLE = Duration.ofMinutes(2);
+  private static final Pattern ERASABLE_TYPE = Pattern.compile("String|U?Int|Float|Decimal|Date$");
 
   private static final String HAS_HASH = "hex(sipHash128(${row_key})) IN {hashes:Array(String)}";
 
@@ -52,6 +55,11 @@ public final class TypedRowEraser {
       SELECT hex(sipHash128(${event_key})) AS hash FROM normalized_events
       WHERE _partition_id = {partition:String} AND ${sources} AND hash IN {hashes:Array(String)}
       GROUP BY hash HAVING countIf(erased OR payload.null) = 0""";
+
+  private static final String FAILED_MUTATIONS =
+      """
+      SELECT mutation_id FROM system.mutations
+      WHERE database = currentDatabase() AND table = {name:String} AND NOT is_done AND latest_fail_reason != ''""";
 
   /** Each replica runs a mutation by itself, so it must not read another table. */
   private static final String UPDATE =
@@ -204,11 +212,19 @@ public final class TypedRowEraser {
   }
 
   private void update(Sql assignments, Sql rows) {
+    // ClickHouse retries a failed mutation for ever, so each sweep would queue another behind it.
+    List<String> failed = writer.strings(Sql.of(FAILED_MUTATIONS).bind("name", table.storedName()));
+    if (!failed.isEmpty()) {
+      throw HooklineException.error(
+          failed.get(0)
+              + " keeps failing; see system.mutations, and remove its cause or run KILL MUTATION");
+    }
     beforeChange.run();
-    Replicas.mutate(
+    WatchedMutation.run(
         writer.withTimeout(MUTATION_TIMEOUT),
         table.storedName(),
-        complete(Sql.of(UPDATE).with("assignments", assignments).with("rows", rows)));
+        complete(Sql.of(UPDATE).with("assignments", assignments).with("rows", rows)),
+        MAX_MUTATION_IDLE);
   }
 
   private Sql complete(Sql statement) {

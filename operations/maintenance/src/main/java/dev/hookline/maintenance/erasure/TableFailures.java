@@ -12,8 +12,14 @@ final class TableFailures {
 
   private final Map<String, String> messages = new LinkedHashMap<>();
 
-  /** Runs a step, and returns whether it succeeded. Throws only if ClickHouse does not respond. */
+  /**
+   * Runs a step unless its table has failed before, and returns whether it succeeded. Throws only
+   * if ClickHouse does not respond.
+   */
   boolean attempt(String table, Runnable step) {
+    if (messages.containsKey(table)) {
+      return false;
+    }
     try {
       step.run();
       return true;
@@ -21,7 +27,7 @@ final class TableFailures {
       if (isOutage(e) || isOutage(e.getCause()) || Thread.currentThread().isInterrupted()) {
         throw e;
       }
-      messages.putIfAbsent(table, "%s: %.500s".formatted(table, e.getMessage()));
+      messages.put(table, "%s: %.500s".formatted(table, e.getMessage()));
       return false;
     }
   }

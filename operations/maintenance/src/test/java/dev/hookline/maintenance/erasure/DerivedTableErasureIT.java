@@ -116,6 +116,27 @@ class DerivedTableErasureIT {
     assertThat(emails()).isEmpty();
   }
 
+  @Test
+  void aLaterSweepEmptiesASlowTableWhoseRefreshDidNotSucceed() {
+    sweep(shop.writer());
+    store("later", ANN);
+    refresh();
+    startSlowRefresh(5_000);
+    sweep(shop.writer());
+    sweep(shop.writer());
+    assertThat(emails()).as("while its refresh runs").contains("ann@example.com");
+
+    shop.run("SYSTEM STOP VIEW " + table);
+
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .untilAsserted(
+            () -> {
+              sweep(shop.writer());
+              assertThat(emails()).isEmpty();
+            });
+  }
+
   private void startSlowRefresh(int cents) {
     store("slow", "{\"cents\": %d}".formatted(cents));
     shop.run("SYSTEM REFRESH VIEW " + table);
