@@ -26,6 +26,9 @@ import java.util.function.Predicate;
  */
 public final class UserTables {
 
+  private static final String NO_STORED_TABLE =
+      "The rows of %s were dropped or detached. Run 'hookline recover --backup NAME', or 'hookline migrate' to fill it from the remaining payloads. If you no longer want it, drop its views.";
+
   private final ClickHouseClient client;
 
   /** Creates an instance, without contacting ClickHouse. */
@@ -47,15 +50,21 @@ public final class UserTables {
   public List<TableState> states(List<TableProgress> reported) {
     List<TableState> states = new ArrayList<>();
     List<TypedTable> typed = TypedTables.list(client);
-    List<String> outdated = TypedViewInstaller.outdated(client, typed);
+    List<String> outdated = new ArrayList<>(TypedViewInstaller.outdated(client, typed));
     long now = typed.isEmpty() ? 0 : now();
     for (TypedTable table : typed) {
       TableProgress progress = find(reported, table.checksum());
       Watermark watermark =
-          outdated.contains(table.name()) ? Watermark.UNKNOWN : progress.watermark();
+          outdated.remove(table.name()) ? Watermark.UNKNOWN : progress.watermark();
       states.add(
           new TableState(
               view(table), table.storedName(), false, watermark, now, progress.failure()));
+    }
+    for (String name : outdated) {
+      String view = client.database() + "_own." + name;
+      states.add(
+          new TableState(
+              view, view, false, Watermark.UNKNOWN, now, NO_STORED_TABLE.formatted(view)));
     }
     for (DerivedTable table : DerivedTable.list(client)) {
       TableProgress progress = find(reported, table.uuid());

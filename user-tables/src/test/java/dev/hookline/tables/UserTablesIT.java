@@ -111,6 +111,12 @@ class UserTablesIT {
   }
 
   @Test
+  void aViewWithoutItsTableIsBroken() {
+    shop.run("DROP TABLE typed_orders SYNC");
+    assertThat(poll("orders").failure()).contains("dropped");
+  }
+
+  @Test
   void aDerivedTableIsRefreshedIfItReadAnIncompleteTableOrWasEmptied() throws IOException {
     Files.writeString(
         folder.resolve("total.sql"),

@@ -94,9 +94,8 @@ class ContinuousAuditIT extends AuditedLog {
 
   @Test
   void theAuditedTimeCoversTheTypedTables(@TempDir Path folder) throws Exception {
-    Files.writeString(
-        folder.resolve("actions.yaml"),
-        "source: github\ncolumns: {action: {path: action, type: String}}");
+    String file = "source: github\ncolumns: {action: {path: action, type: String}}";
+    Files.writeString(folder.resolve("actions.yaml"), file);
     new UserTableMigrator(writer(), line -> {}).apply(folder, "");
     TableUpdater updater = new TableUpdater(writer(), Runnable::run);
     AtomicBoolean isFilling = new AtomicBoolean();
@@ -130,8 +129,7 @@ class ContinuousAuditIT extends AuditedLog {
           .extracting("rows", "missing", "wrong")
           .containsExactly(2L, 0L, 1L);
     } finally {
-      run("DROP TABLE typed_actions SYNC");
-      run("DROP DATABASE audited_own SYNC");
+      run("DROP TABLE typed_actions, audited_own.actions SYNC");
     }
   }
 

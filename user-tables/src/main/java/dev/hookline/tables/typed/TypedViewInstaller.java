@@ -35,16 +35,14 @@ public final class TypedViewInstaller {
     this.ddl = ddl;
   }
 
-  /** Returns the names of the tables whose views still follow an earlier definition. */
+  /** Returns the names of the views that follow an earlier definition, or whose table is gone. */
   public static List<String> outdated(ClickHouseClient client, List<TypedTable> tables) {
     String names =
         """
         SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
-            AND startsWith(comment, {comment:String}) AND NOT multiSearchAny(comment, {current:Array(String)})""";
+            AND startsWith(comment, {comment:String}) AND NOT has({current:Array(String)}, extract(comment, 'checksum ([0-9a-f]+)'))""";
     List<String> current = tables.stream().map(TypedTable::checksum).toList();
-    return tables.isEmpty()
-        ? List.of()
-        : client.strings(Sql.of(names).bind("comment", VIEW_COMMENT).bind("current", current));
+    return client.strings(Sql.of(names).bind("comment", VIEW_COMMENT).bind("current", current));
   }
 
   /** Returns the names of the tables whose view was created with this clause. */
