@@ -90,6 +90,8 @@ class SchemaUpgradeIT {
     assertThat(others).as("the tables and views of the release's application").isNotEmpty();
     assertThat(upgraded).containsAllEntriesOf(others).hasSize(created.size() + others.size());
     assertThat(rows(events)).isEqualTo(eventsBefore);
+    assertThat(rows("SELECT uniqExact(event_key) FROM event_keys"))
+        .isEqualTo(rows("SELECT count() FROM normalized_events FINAL"));
     assertThat(released.migrate(ReleasedDatabase.NAME, PIPELINE))
         .isEqualTo(
             new MigrationReport(

@@ -71,6 +71,9 @@ public final class AuditCommand extends JsonCommand {
               .withLosses(losses);
     }
     AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
+    if (losses.isOpen()) {
+      terminal.print(losses.message());
+    }
     printer.print(report, losses);
     terminal.result(report.toJson());
     if (losses.isOpen()) {

@@ -44,9 +44,8 @@ final class AuditPrinter {
       out.accept(
           "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
     }
-    if (losses.isOpen()) {
-      out.accept("  " + losses.message());
-    } else if (report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {
+    // The command names the repair of an open loss, which may need a backup.
+    if (!losses.isOpen() && report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {
       String condition = report.settled() ? "to correct it" : "if these counts are final";
       out.accept("  " + condition + ", run 'hookline recover'");
     }

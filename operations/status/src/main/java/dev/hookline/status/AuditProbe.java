@@ -53,7 +53,7 @@ final class AuditProbe {
 
   private AuditProbe() {}
 
-  static List<Observation> read(ClickHouseClient clickHouse) {
+  static List<Observation> read(ClickHouseClient clickHouse, boolean isLossExplained) {
     Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
     if (audits.results() == 0) {
       return List.of();
@@ -74,7 +74,7 @@ final class AuditProbe {
           new Measurement(
               Figure.COMPLETE_AGE_SECONDS, Duration.between(audits.complete(), audits.now())));
     }
-    if (audits.lostEvents() > 0) {
+    if (audits.lostEvents() > 0 && !isLossExplained) {
       found.add(new Warning(Completeness.lostEvents(audits.lostEvents())));
     }
     return found;

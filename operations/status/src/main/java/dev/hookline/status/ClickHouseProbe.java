@@ -77,8 +77,9 @@ final class ClickHouseProbe {
     try {
       found.addAll(figures(clickHouse));
       RecoveryState.read(clickHouse).problem().map(Fault::new).ifPresent(found::add);
-      found.addAll(AuditProbe.read(clickHouse));
-      found.addAll(LossProbe.read(clickHouse));
+      List<Observation> losses = LossProbe.read(clickHouse);
+      found.addAll(AuditProbe.read(clickHouse, /* isLossExplained= */ !losses.isEmpty()));
+      found.addAll(losses);
       ApplicationProgress.Snapshot progress = application.read(clickHouse);
       found.add(new Application(progress, progress.figures()));
       progress
