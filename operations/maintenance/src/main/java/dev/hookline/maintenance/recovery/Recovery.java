@@ -7,7 +7,6 @@ import dev.hookline.audit.DetachedParts;
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkResult;
@@ -19,13 +18,10 @@ import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
-import dev.hookline.status.RecoveryState;
 import dev.hookline.status.StoredLosses;
-import dev.hookline.tables.UserTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -99,11 +95,8 @@ public record Recovery(
       throws InterruptedException {
     progress.accept("stopping the job");
     job.stop();
-    RecoveryState.UNFINISHED.store(writer);
-    // The worker's retention must know all erasures before old payloads come back.
-    erasures.synchronize();
-    DetachedParts detachedParts = new DetachedParts(writer);
-    detachedParts.check();
+    DatabaseRepair database = new DatabaseRepair(writer, erasures, progress);
+    database.begin();
     restore.run();
     progress.accept("looking for a truncation of Kafka's log");
     List<Truncation> truncations;
@@ -113,13 +106,7 @@ public record Recovery(
       log.rewindJob();
     }
 
-    EventTableRepair tables = new EventTableRepair(writer);
-    progress.accept("removing duplicate rows");
-    long duplicates = tables.removeDuplicates();
-    progress.accept("removing objects without an event");
-    tables.removeOrphanedObjects();
-    progress.accept("computing the hourly tables");
-    tables.recount();
+    long duplicates = database.repairEventTables();
 
     progress.accept("starting the job without state");
     job.startWithoutState();
@@ -138,9 +125,9 @@ public record Recovery(
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM, progress),
             step -> progress.accept("rebuild: " + step));
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
-      detachedParts.resolve(DetachedParts.OBJECT_TABLES);
+      new DetachedParts(writer).resolve(DetachedParts.OBJECT_TABLES);
     }
-    List<String> unfilledTables = updateUserTables(acceptsLoss, milestones);
+    List<String> unfilledTables = database.updateUserTables(acceptsLoss, milestones);
     progress.accept("looking for vanished events");
     StoredLosses accepted = acceptsLoss ? new LossDetector(writer).accept() : StoredLosses.NONE;
     StoredLosses losses = new LossDetector(writer).checkAll();
@@ -149,35 +136,9 @@ public record Recovery(
             ? "The recovery could not bring everything back. The audit follows."
             : "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
     AuditReport audit = audit(losses, beforeCheck);
-    // The audit's stored report can name a person too.
-    erasures.sweepNew(progress);
-    RecoveryState.RECOVERED.store(writer);
+    database.finish();
     return new RecoveryResult(
         duplicates, truncations, missing, rebuild, unfilledTables, accepted, losses, audit);
-  }
-
-  /** Returns a message for each table that still lacks rows. */
-  private List<String> updateUserTables(boolean acceptsLoss, Consumer<String> milestones) {
-    progress.accept("filling the users' tables");
-    UserTables tables = new UserTables(writer);
-    List<String> unfilled = new ArrayList<>(tables.fill());
-    long accepted = acceptsLoss ? tables.acceptLostRows() : 0;
-    if (accepted > 0) {
-      milestones.accept(
-          "Accepted as lost: the values of "
-              + Numbers.count(accepted, "row")
-              + " in typed tables.");
-    }
-    unfilled.addAll(tables.findLostRows());
-    // A sweep refreshes too. It comes before the audit, which could otherwise see the worker's
-    // sweep half done, and fail.
-    if (erasures.isEmpty()) {
-      tables.refresh(milestones);
-    } else {
-      erasures.sweep(progress);
-      erasures.warnings().forEach(milestones);
-    }
-    return unfilled;
   }
 
   private static Instant now() {

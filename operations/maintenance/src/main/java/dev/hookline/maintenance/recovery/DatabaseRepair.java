@@ -1,0 +1,79 @@
+package dev.hookline.maintenance.recovery;
+
+import dev.hookline.audit.DetachedParts;
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.maintenance.erasure.ErasureService;
+import dev.hookline.status.RecoveryState;
+import dev.hookline.tables.UserTables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * The steps of a {@link Recovery} that need only ClickHouse, in their order. Each is idempotent.
+ */
+public final class DatabaseRepair {
+  private final ClickHouseClient writer;
+  private final ErasureService erasures;
+  private final Consumer<String> progress;
+
+  /** Creates an instance, without contacting ClickHouse. */
+  public DatabaseRepair(
+      ClickHouseClient writer, ErasureService erasures, Consumer<String> progress) {
+    this.writer = writer;
+    this.erasures = erasures;
+    this.progress = progress;
+  }
+
+  /** Fails the status until {@link #finish}. Call it before a backup is restored. */
+  public void begin() {
+    RecoveryState.UNFINISHED.store(writer);
+    // The worker's retention must know all erasures before old payloads come back.
+    erasures.synchronize();
+    new DetachedParts(writer).check();
+  }
+
+  /** Repairs the tables of the job, which must be stopped, and returns the number of duplicates. */
+  public long repairEventTables() {
+    EventTableRepair tables = new EventTableRepair(writer);
+    progress.accept("removing duplicate rows");
+    long duplicates = tables.removeDuplicates();
+    progress.accept("removing objects without an event");
+    tables.removeOrphanedObjects();
+    progress.accept("computing the hourly tables");
+    tables.recount();
+    return duplicates;
+  }
+
+  /** Fills and erases the users' tables, and returns a message for each that still lacks rows. */
+  public List<String> updateUserTables(boolean acceptsLoss, Consumer<String> milestones) {
+    progress.accept("filling the users' tables");
+    UserTables tables = new UserTables(writer);
+    List<String> unfilled = new ArrayList<>(tables.fill());
+    long accepted = acceptsLoss ? tables.acceptLostRows() : 0;
+    if (accepted > 0) {
+      milestones.accept(
+          "Accepted as lost: the values of "
+              + Numbers.count(accepted, "row")
+              + " in typed tables.");
+    }
+    unfilled.addAll(tables.findLostRows());
+    // A sweep refreshes too. It comes before the audit, which could otherwise see the worker's
+    // sweep half done, and fail.
+    if (erasures.isEmpty()) {
+      tables.refresh(milestones);
+    } else {
+      erasures.sweep(progress);
+      erasures.warnings().forEach(milestones);
+    }
+    return unfilled;
+  }
+
+  /** Ends the recovery, after its audit. */
+  public void finish() {
+    // The audit's stored report can name a person too.
+    erasures.sweepNew(progress);
+    RecoveryState.RECOVERED.store(writer);
+  }
+}
