@@ -1,0 +1,20 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.maintenance.erasure.ErasureService;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+
+/** Gives the tests of other packages the worker's retention. */
+public final class RetentionRuns {
+  private RetentionRuns() {}
+
+  /** Starts to delete the payloads that were received before a midnight. */
+  public static void expireBefore(
+      Instant cutoff, ClickHouseClient writer, ErasureService erasures) {
+    new PayloadRetentionTask(writer, erasures, Duration.ZERO, Clock.fixed(cutoff, ZoneOffset.UTC))
+        .runOnce();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.hookline.worker.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.audit.LossDetector;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.status.RecoveryState;
+import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableState;
+import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.UserTables;
+import java.util.List;
+import java.util.Map;
+
+/** Updates the tables as the worker does, and checks each table that is reported complete. */
+final class CheckedWorker {
+  /** Each poll makes progress, however slow the machine is, and three are usually enough. */
+  private static final int MAX_POLLS = 40;
+
+  private final Engine engine;
+  private final ClickHouseClient writer;
+  private final ClickHouseClient analyst;
+  private final UserTables tables;
+  private final Model model;
+  private final TableChecker checker;
+
+  private TableUpdater updater;
+  private long lastDelivery;
+
+  CheckedWorker(Engine engine, Model model) {
+    this.engine = engine;
+    this.model = model;
+    writer = engine.as(Password.WRITER);
+    analyst = engine.as(Password.ANALYST);
+    tables = new UserTables(engine.as(Password.AUDITOR));
+    checker = new TableChecker(engine, model);
+    restart();
+  }
+
+  void restart() {
+    updater = new TableUpdater(writer, Runnable::run);
+  }
+
+  /** From now on, a table counts as complete only if its watermark is later than the present. */
+  void noteDelivery() {
+    lastDelivery = tables.now();
+  }
+
+  /**
+   * Runs all checks, and unless the worker lags, requires that the intact tables become complete.
+   */
+  void checkAfterStep(boolean lags) {
+    engine.awaitIdle();
+    new LossDetector(writer).check();
+    StoredLosses losses = StoredLosses.read(analyst);
+    assertThat(losses.events()).as("the events reported as lost").isEqualTo(model.lostEvents());
+    assertThat(isDatabaseGreen())
+        .as("the status of the database")
+        .isEqualTo(model.lostEvents() == 0);
+    if (!losses.isOpen()) {
+      checker.checkEvents();
+    }
+    checker.checkErasedValues();
+    checkComplete(states());
+    if (!lags) {
+      catchUp();
+      checker.checkErasedValues();
+    }
+    checker.checkHiddenValues();
+  }
+
+  /** Lets the worker see a half-done migration. The typed table may follow either of the files. */
+  void checkDuringMigration(TableFiles next) {
+    if (isComplete(poll().get(0)) && isDatabaseGreen() && next.exists() && model.files().exists()) {
+      try {
+        checker.checkOrders(model.files());
+      } catch (AssertionError notTheOldTable) {
+        checker.checkOrders(next);
+      }
+    }
+    checker.checkErasedValues();
+  }
+
+  /** Lets the worker see a half-done recovery. */
+  void checkDuringRecovery() {
+    checkComplete(poll());
+  }
+
+  private void catchUp() {
+    if (updater.progress().stream().anyMatch(table -> !table.failure().isEmpty())) {
+      restart(); // saves the ten seconds after which the worker counts lost rows again
+    }
+    List<TableState> states = List.of();
+    for (int polls = 0; polls < MAX_POLLS; polls++) {
+      states = poll();
+      assertThat(updater.errors()).as("the errors of the worker").isEmpty();
+      checkComplete(states);
+      TableState orders = states.get(0);
+      TableState totals = states.get(1);
+      if (!orders.failure().isEmpty()) {
+        assertThat(model.mayHaveLostRows()).as("a reason for: " + orders.failure()).isTrue();
+        // Without a watermark, nothing shows when the worker has added the other rows.
+        assertThat(new UserTables(writer).fill()).isEmpty();
+        model.fill();
+        return;
+      } else if (isComplete(orders) && (isComplete(totals) || !model.files().canComputeTotals())) {
+        model.fill();
+        if (model.lostEvents() == 0) {
+          checker.checkAudit();
+        }
+        return;
+      } else if (totals.isUpToDate() && !isComplete(totals)) {
+        // Only new events have to wait for the schedule.
+        engine.awaitSecondAfter(lastDelivery);
+        writer.execute(Sql.of("SYSTEM REFRESH VIEW " + totals.name()));
+      }
+    }
+    throw new AssertionError("[an intact table is not reported complete] " + states);
+  }
+
+  private void checkComplete(List<TableState> states) {
+    TableFiles files = model.files();
+    TableState totals = states.get(1);
+    assertThat(totals.failure().isEmpty())
+        .as("whether totals is reported to work")
+        .isEqualTo(files.canComputeTotals());
+    if (files.exists() && states.stream().anyMatch(this::isComplete) && isDatabaseGreen()) {
+      List<Map<String, String>> orders = checker.checkOrders(files);
+      checker.checkCurrent(orders);
+      if (isComplete(totals)) {
+        checker.checkTotals(orders, files);
+      }
+    }
+  }
+
+  private List<TableState> poll() {
+    engine.awaitIdle();
+    updater.poll();
+    engine.awaitIdle();
+    return states();
+  }
+
+  private List<TableState> states() {
+    List<TableState> states = tables.states(updater.progress());
+    assertThat(states)
+        .extracting(TableState::name)
+        .containsExactly("hookline_own.orders", "hookline_own.totals");
+    return states;
+  }
+
+  private boolean isComplete(TableState table) {
+    return table.failure().isEmpty() && table.watermark().oldest() > lastDelivery;
+  }
+
+  private boolean isDatabaseGreen() {
+    return RecoveryState.read(analyst) == RecoveryState.RECOVERED
+        && !StoredLosses.read(analyst).isOpen();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.hookline.worker.model;
+
+import java.time.Instant;
+
+/**
+ * An event of the shop.
+ *
+ * @param number is unique, and orders the events of one month by their time
+ */
+record Order(int number, String org, int month, String type, Person person, Shape shape) {
+  /** The fields of a payload. The customer is an email address, and the key of the table. */
+  enum Field {
+    CUSTOMER,
+    CENTS,
+    PHONE,
+    STREET
+  }
+
+  enum Shape {
+    PHONE_AS_STRING,
+    PHONE_AS_NUMBER,
+    EMAIL_IN_ID
+  }
+
+  enum Person {
+    ANN("ann@example.com", "4915112345671", "Elm Street"),
+    BOB("bob@example.com", "4915112345672", "Oak Street"),
+    EVE("eve@example.com", "4915112345673", "Ash Street");
+
+    final String email;
+    final String phone;
+    final String street;
+
+    Person(String email, String phone, String street) {
+      this.email = email;
+      this.phone = phone;
+      this.street = street;
+    }
+  }
+
+  String id() {
+    return "e" + number + (shape == Shape.EMAIL_IN_ID ? ":" + person.email : "");
+  }
+
+  Instant time() {
+    return Instant.parse("2024-0" + month + "-01T00:00:00Z").plusSeconds(number);
+  }
+
+  String partition() {
+    return "20240" + month;
+  }
+
+  String value(Field field) {
+    return switch (field) {
+      case CUSTOMER -> person.email;
+      case CENTS -> Integer.toString(100 + number);
+      case PHONE -> person.phone;
+      case STREET -> person.street;
+    };
+  }
+
+  String payload() {
+    String phone = shape == Shape.PHONE_AS_NUMBER ? person.phone : '"' + person.phone + '"';
+    return "{\"email\": \"%s\", \"cents\": %s, \"phone\": %s, \"street\": \"%s\"}"
+        .formatted(person.email, value(Field.CENTS), phone, person.street);
+  }
+
+  @Override
+  public String toString() {
+    return "e%d(%s %s %s %s %s)".formatted(number, org, partition(), type, person, shape);
+  }
+}

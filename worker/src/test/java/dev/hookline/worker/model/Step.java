@@ -1,0 +1,51 @@
+package dev.hookline.worker.model;
+
+import java.util.List;
+
+/**
+ * One step of a sequence. It is valid in any state, so any part of a sequence can run too.
+ *
+ * @param killAfter the number of statements after which the action's process dies; 0 for never
+ * @param workerLags whether the next step comes before the worker has updated the tables
+ */
+record Step(Action action, int killAfter, boolean workerLags) {
+  sealed interface Action {}
+
+  record Send(List<Order> orders) implements Action {}
+
+  /** A late duplicate, which the job no longer recognises. */
+  record Resend(Order order) implements Action {}
+
+  record ChangeFile(TableFiles.Edit edit) implements Action {}
+
+  /** The command records the value, and then either it or the worker sweeps. */
+  record Erase(String value, boolean byWorker) implements Action {}
+
+  /** The worker applies the recorded erasures to new rows. */
+  record Sweep() implements Action {}
+
+  /** Each delivery has a day of its own, and the payloads of the last days stay. */
+  record Expire(int keptDays) implements Action {}
+
+  record BackUp(boolean full) implements Action {}
+
+  /** Restores the backup that has {@code age} newer ones, if there is such a backup. */
+  record Recover(int age, boolean acceptsLoss) implements Action {}
+
+  /** Takes away the rows of one order, or all parts of its month. */
+  record Damage(boolean typedTable, Order order, boolean wholeMonth) implements Action {
+    boolean hits(Order other) {
+      return wholeMonth ? other.month() == order.month() : other.equals(order);
+    }
+  }
+
+  /** A new worker begins to update the tables. */
+  record RestartWorker() implements Action {}
+
+  @Override
+  public String toString() {
+    return action
+        + (killAfter > 0 ? ", killed after statement " + killAfter : "")
+        + (workerLags ? ", the worker lags" : "");
+  }
+}

@@ -1,0 +1,105 @@
+package dev.hookline.worker.model;
+
+import dev.hookline.worker.model.Order.Person;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Makes a random sequence, which depends only on its seed. */
+final class StepGenerator {
+  private static final int STEPS = 16;
+
+  private final SplittableRandom random;
+  private final List<Order> orders = new ArrayList<>();
+
+  /** Every other sequence has a single event, so that all its steps act on the same row. */
+  private final boolean hasOneEvent;
+
+  private boolean isDamaged;
+  private boolean hasBackup;
+  private boolean hasErased;
+
+  private StepGenerator(long seed) {
+    random = new SplittableRandom(seed);
+    hasOneEvent = seed % 2 != 0;
+  }
+
+  static List<Step> sequence(long seed) {
+    StepGenerator generator = new StepGenerator(seed);
+    List<Step> steps = new ArrayList<>(List.of(generator.send(generator.hasOneEvent ? 1 : 3)));
+    while (steps.size() < STEPS) {
+      steps.add(generator.next());
+    }
+    return steps;
+  }
+
+  private Step next() {
+    // Little is reported complete during a loss, so a recovery follows soon.
+    if (isDamaged && oneIn(3)) {
+      return recover();
+    }
+    return switch (random.nextInt(18)) {
+      case 0, 1 -> hasOneEvent ? damage() : send(1 + random.nextInt(2));
+      case 2, 3 -> step(new Step.Resend(pick(orders)), 0);
+      case 4, 5, 6, 7 -> step(new Step.ChangeFile(pick(List.of(TableFiles.Edit.values()))), 60);
+      case 8, 9 -> erase();
+      case 10 -> hasErased ? step(new Step.Sweep(), 80) : erase();
+      case 11, 12 -> step(new Step.Expire(random.nextInt(2)), 30);
+      case 13 -> backUp();
+      case 14 -> hasBackup ? recover() : backUp();
+      case 15, 16 -> hasBackup || oneIn(3) ? damage() : backUp();
+      default -> step(new Step.RestartWorker(), 20);
+    };
+  }
+
+  private Step send(int count) {
+    for (int i = 0; i < count; i++) {
+      orders.add(
+          new Order(
+              orders.size(),
+              oneIn(3) ? "globex" : "acme",
+              1 + random.nextInt(3),
+              oneIn(3) ? "refunded" : "paid",
+              pick(List.of(Person.values())),
+              pick(List.of(Order.Shape.values()))));
+    }
+    return step(
+        new Step.Send(List.copyOf(orders.subList(orders.size() - count, orders.size()))), 0);
+  }
+
+  private Step erase() {
+    hasErased = true;
+    Person person = pick(orders).person();
+    return step(new Step.Erase(oneIn(2) ? person.email : person.phone, oneIn(2)), 150);
+  }
+
+  private Step backUp() {
+    hasBackup = true;
+    return step(new Step.BackUp(oneIn(3)), 70);
+  }
+
+  private Step damage() {
+    isDamaged = true;
+    return step(new Step.Damage(oneIn(2), pick(orders), oneIn(2)), 0);
+  }
+
+  private Step recover() {
+    isDamaged = false;
+    return step(new Step.Recover(oneIn(4) ? 1 : 0, oneIn(2)), 400);
+  }
+
+  /** Takes about the most statements that the action runs, or 0 if it cannot be interrupted. */
+  private Step step(Step.Action action, int statements) {
+    return statements > 0 && oneIn(3)
+        ? new Step(action, 1 + random.nextInt(statements), false)
+        : new Step(action, 0, oneIn(3));
+  }
+
+  private boolean oneIn(int cases) {
+    return random.nextInt(cases) == 0;
+  }
+
+  private <T> T pick(List<T> values) {
+    return values.get(random.nextInt(values.size()));
+  }
+}

@@ -1,0 +1,163 @@
+package dev.hookline.worker.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.status.StoredLosses;
+import dev.hookline.tables.TableComparison;
+import dev.hookline.tables.UserTables;
+import dev.hookline.worker.model.Order.Field;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Compares what the analyst reads with the model. */
+final class TableChecker {
+  private static final String TABLES =
+      """
+      SELECT database || '.`' || name || '`' FROM system.tables
+      WHERE (database = 'hookline' AND total_rows > 0 AND engine != 'MaterializedView' AND name != 'schema_migrations')
+         OR (database = 'hookline_own' AND NOT startsWith(name, '.'))""";
+
+  private final ClickHouseClient analyst;
+  private final ClickHouseClient auditor;
+  private final Model model;
+
+  TableChecker(Engine engine, Model model) {
+    this.analyst = engine.as(Password.ANALYST);
+    this.auditor = engine.as(Password.AUDITOR);
+    this.model = model;
+  }
+
+  void checkEvents() {
+    assertThat(analyst.strings(Sql.of("SELECT event_id FROM v_events")))
+        .as("the events")
+        .containsExactlyInAnyOrderElementsOf(model.orders().stream().map(Order::id).toList());
+  }
+
+  /** Returns the checked rows. An event whose loss was accepted may still have one. */
+  List<Map<String, String>> checkOrders(TableFiles files) {
+    List<Map<String, String>> rows = read("SELECT * EXCEPT event_time FROM hookline_own.orders");
+    assertThat(rows.stream().map(this::order).toList())
+        .as("the rows of orders")
+        .doesNotHaveDuplicates()
+        .allMatch(files::includes)
+        .filteredOn(model.orders()::contains)
+        .containsExactlyInAnyOrderElementsOf(
+            model.orders().stream().filter(files::includes).toList());
+    for (Map<String, String> row : rows) {
+      Order order = order(row);
+      assertThat(row)
+          .as("the columns of orders")
+          .containsEntry("org", order.org())
+          .containsEntry("event_type", order.type())
+          .hasSize(3 + files.fields().size());
+      for (Field field : files.fields()) {
+        assertThat(row.get(files.column(field)))
+            .as("a value of orders")
+            .isNotNull()
+            .matches(value -> model.allows(order, field, value), field + " of " + order);
+      }
+    }
+    return rows;
+  }
+
+  void checkCurrent(List<Map<String, String>> orders) {
+    Map<String, Map<String, String>> newest = new HashMap<>();
+    orders.stream()
+        .filter(row -> !row.get("customer").equals("null"))
+        .sorted(Comparator.comparing(row -> order(row).time()))
+        .forEach(row -> newest.put(row.get("org") + " " + row.get("customer"), row));
+    assertThat(read("SELECT * EXCEPT event_time FROM hookline_own.orders_current"))
+        .as("the rows of orders_current")
+        .containsExactlyInAnyOrderElementsOf(newest.values());
+  }
+
+  void checkTotals(List<Map<String, String>> orders, TableFiles files) {
+    List<Map<String, String>> totals = read("SELECT * FROM hookline_own.totals");
+    assertThat(sumByOrg(totals, row -> row.get("events")))
+        .as("the counts of totals")
+        .isEqualTo(sumByOrg(orders, row -> "1"));
+    assertThat(sumByOrg(totals, row -> row.get("total")))
+        .as("the sums of totals")
+        .isEqualTo(sumByOrg(orders, row -> row.get(files.centsColumn())));
+  }
+
+  /** The audit must find no difference in a table that equals the model. */
+  void checkAudit() {
+    TableComparison.Scope all =
+        new TableComparison.Scope(
+            Instant.now(), Optional.empty(), StoredLosses.read(analyst).acceptedPartitions());
+    UserTables tables = new UserTables(auditor);
+    assertThat(tables.compareRows(all, name -> true).plus(tables.compareValues(all)).examples())
+        .as("the findings of the audit")
+        .isEmpty();
+  }
+
+  /** Searches as the auditor, who reads all that the analyst reads, and the payloads too. */
+  void checkErasedValues() {
+    assertThat(search(auditor, model.erasedValues())).as("erased values").isEmpty();
+  }
+
+  void checkHiddenValues() {
+    List<String> hidden =
+        Stream.of(Field.CUSTOMER, Field.PHONE, Field.STREET)
+            .filter(field -> !model.files().shows(field))
+            .flatMap(field -> model.orders().stream().map(order -> order.value(field)))
+            .distinct()
+            .toList();
+    assertThat(search(analyst, hidden)).as("values that no file shows").isEmpty();
+  }
+
+  /** It skips the event ids, because an erasure lists them instead of changing them. */
+  private static List<String> search(ClickHouseClient user, List<String> values) {
+    List<String> found = new ArrayList<>();
+    for (String table : values.isEmpty() ? List.<String>of() : user.strings(Sql.of(TABLES))) {
+      try {
+        String rows = user.text("SELECT * EXCEPT event_id FROM " + table, "TSV");
+        values.stream().filter(rows::contains).forEach(value -> found.add(value + " in " + table));
+      } catch (ClickHouseException e) {
+        if (e.code() != ClickHouseException.ACCESS_DENIED) {
+          throw e;
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Map<String, Long> sumByOrg(
+      List<Map<String, String>> rows, Function<Map<String, String>, String> value) {
+    Map<String, Long> sums = new TreeMap<>();
+    rows.forEach(
+        row ->
+            sums.merge(
+                row.get("org"), Long.parseLong(value.apply(row).replace("null", "0")), Long::sum));
+    return sums;
+  }
+
+  private Order order(Map<String, String> row) {
+    return model.order(row.get("event_id"));
+  }
+
+  private List<Map<String, String>> read(String query) {
+    List<Map<String, String>> rows = new ArrayList<>();
+    analyst.forEachRow(
+        Sql.of(query),
+        json -> {
+          Map<String, String> row = new TreeMap<>();
+          json.properties().forEach(column -> row.put(column.getKey(), column.getValue().asText()));
+          rows.add(row);
+        });
+    return rows;
+  }
+}

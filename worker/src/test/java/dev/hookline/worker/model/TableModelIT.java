@@ -1,0 +1,131 @@
+package dev.hookline.worker.model;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Looks for faults between features, by running random sequences of {@link Step}s against
+ * ClickHouse and a {@link Model}. A table that is reported complete must equal the model, an intact
+ * table must be reported complete, and after a finished erasure the value must be in no table.
+ */
+class TableModelIT {
+  /**
+   * The first sequence of this seed combines all features, in case a slow machine runs no other.
+   */
+  private static final long SEED = Long.getLong("model.seed", 3396);
+
+  private static final long SECONDS = Long.getLong("model.seconds", 50);
+  private static final long SHRINK_SECONDS = Long.getLong("model.shrinkSeconds", 30);
+
+  /** By default, a faster machine must not try sequences that nobody has tried before. */
+  private static final long SEQUENCES = Long.getLong("model.seconds") == null ? 4 : Long.MAX_VALUE;
+
+  /** The steps up to the one that failed. */
+  private record Failure(List<Step> steps, Throwable cause) {}
+
+  @TempDir Path home;
+  @TempDir Path trials;
+  private long deadline;
+
+  @Test
+  @Timeout(24 * 3600) // The properties limit the time.
+  void theTablesFollowTheModel() throws IOException {
+    try (Engine engine = new Engine(home)) {
+      engine.migrate();
+      allow(SECONDS);
+      for (long seed = SEED; seed - SEED < SEQUENCES && hasTime(); seed++) {
+        System.out.println("-Dmodel.seed=" + seed);
+        Optional<Failure> failure = run(engine, StepGenerator.sequence(seed));
+        if (failure.isPresent()) {
+          allow(SHRINK_SECONDS);
+          Failure shrunk = shrink(engine, failure.get());
+          String steps =
+              shrunk.steps().stream().map(Step::toString).collect(Collectors.joining("\n  "));
+          AssertionError error =
+              new AssertionError(
+                  "-Dmodel.seed=%d fails at step %d. Shrunk to:%n  %s%n%s"
+                      .formatted(seed, failure.get().steps().size(), steps, shrunk.cause()),
+                  shrunk.cause());
+          error.addSuppressed(failure.get().cause());
+          throw error;
+        }
+      }
+    }
+  }
+
+  /** Starts no step after the deadline. */
+  private Optional<Failure> run(Engine engine, List<Step> steps) throws IOException {
+    Trial trial = new Trial(engine, Files.createTempDirectory(trials, "trial"));
+    for (int i = 0; i < steps.size() && hasTime(); i++) {
+      long start = System.nanoTime();
+      try {
+        trial.run(steps.get(i));
+      } catch (AssertionError | RuntimeException e) {
+        return Optional.of(new Failure(steps.subList(0, i + 1), e));
+      } finally {
+        System.out.printf(
+            "%3d. %s (%d ms)%n", i + 1, steps.get(i), (System.nanoTime() - start) / 1_000_000);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Takes the first simpler sequence that fails too, until there is none or the time is up. */
+  private Failure shrink(Engine engine, Failure failure) throws IOException {
+    for (List<Step> simpler : simplify(failure.steps())) {
+      Optional<Failure> smaller = hasTime() ? run(engine, simpler) : Optional.empty();
+      if (smaller.isPresent()) {
+        return shrink(engine, smaller.get());
+      }
+    }
+    return failure;
+  }
+
+  /** Leaves out ever shorter runs of steps, and then single interruptions and events. */
+  private static List<List<Step>> simplify(List<Step> steps) {
+    List<List<Step>> simpler = new ArrayList<>();
+    for (int length = Math.max(1, steps.size() - 2); length > 0; length /= 2) {
+      for (int end = steps.size() - 1; end >= length; end -= length) {
+        simpler.add(replace(steps, end - length, end));
+      }
+    }
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      if (step.killAfter() > 0 || step.workerLags()) {
+        simpler.add(replace(steps, i, i + 1, new Step(step.action(), 0, false)));
+      }
+      if (step.action() instanceof Step.Send send && send.orders().size() > 1) {
+        for (Order order : send.orders()) {
+          simpler.add(
+              replace(
+                  steps, i, i + 1, new Step(new Step.Send(List.of(order)), 0, step.workerLags())));
+        }
+      }
+    }
+    return simpler;
+  }
+
+  private static List<Step> replace(List<Step> steps, int from, int to, Step... others) {
+    return Stream.of(steps.subList(0, from), List.of(others), steps.subList(to, steps.size()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private void allow(long seconds) {
+    deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+  }
+
+  private boolean hasTime() {
+    return System.nanoTime() - deadline < 0;
+  }
+}

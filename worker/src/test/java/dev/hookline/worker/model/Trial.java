@@ -1,0 +1,239 @@
+package dev.hookline.worker.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.audit.LossDetector;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.config.Settings;
+import dev.hookline.maintenance.backup.Backup;
+import dev.hookline.maintenance.backup.BackupConfig;
+import dev.hookline.maintenance.backup.BackupService;
+import dev.hookline.maintenance.erasure.ErasureConfig;
+import dev.hookline.maintenance.erasure.ErasureService;
+import dev.hookline.maintenance.erasure.Term;
+import dev.hookline.maintenance.recovery.DatabaseRepair;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.UserTableMigrator;
+import dev.hookline.worker.RetentionRuns;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Applies the steps of one sequence to ClickHouse and to the model. After an interruption, it
+ * repeats {@code migrate} and {@code recover} as an operator must, and leaves the rest to later
+ * steps.
+ */
+final class Trial {
+  private static final Instant FIRST_DAY = Instant.parse("2024-06-01T00:00:00Z");
+
+  private static final String INSERT =
+      """
+      INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time, received_at, version, payload, payload_size, ingest_block)
+      SELECT {org:String}, 'custom-shop', {type:String}, {id:String}, {time:DateTime64(3, 'UTC')} AS time, time,
+             {received:DateTime64(3, 'UTC')} AS received, 9223372036854775807 - toUnixTimestamp64Milli(received),
+             {payload:String} AS body, length(body), generateUUIDv7()""";
+
+  private final Engine engine;
+  private final Path folder;
+  private final Model model = new Model();
+  private final CheckedWorker worker;
+  private final Map<Backup, List<Model.Saved>> snapshots = new HashMap<>();
+  private int day;
+
+  /** Empties the database, and creates the tables. The folder must be new. */
+  Trial(Engine engine, Path folder) throws IOException {
+    this.engine = engine;
+    this.folder = folder;
+    worker = new CheckedWorker(engine, model);
+    engine.reset();
+    migrate(TableFiles.FIRST, 0);
+  }
+
+  /** Runs a step and the checks after it. */
+  void run(Step step) throws IOException {
+    Step.Action action = step.action();
+    int killAfter = step.killAfter();
+    if (action instanceof Step.Send send) {
+      send(send.orders());
+    } else if (action instanceof Step.Resend resend) {
+      send(List.of(resend.order()));
+    } else if (action instanceof Step.ChangeFile change) {
+      migrate(model.files().after(change.edit()), killAfter);
+    } else if (action instanceof Step.Erase erase) {
+      erase(erase, killAfter);
+    } else if (action instanceof Step.Sweep) {
+      model.sweep(asWriter(killAfter, writer -> erasures(writer).sweepNew(line -> {})));
+    } else if (action instanceof Step.Expire expire) {
+      int cutoff = day - expire.keptDays();
+      asWriter(
+          killAfter, writer -> RetentionRuns.expireBefore(start(cutoff), writer, erasures(writer)));
+      model.expireBefore(cutoff);
+    } else if (action instanceof Step.BackUp backUp) {
+      asWriter(killAfter, writer -> backups(writer).create(backUp.full()));
+      listBackups().forEach(backup -> snapshots.putIfAbsent(backup, model.backUp()));
+    } else if (action instanceof Step.Recover recover) {
+      recover(recover, killAfter);
+    } else if (action instanceof Step.Damage damage) {
+      damage(damage);
+    } else {
+      asWriter(
+          killAfter,
+          writer -> {
+            new TableUpdater(writer, Runnable::run).poll();
+            new LossDetector(writer).checkAll();
+          });
+      worker.restart();
+    }
+    worker.checkAfterStep(step.workerLags());
+  }
+
+  private void send(List<Order> orders) {
+    for (Order order : orders) {
+      engine
+          .as(Password.JOB)
+          .execute(
+              Sql.of(INSERT)
+                  .bind("org", order.org())
+                  .bind("type", order.type())
+                  .bind("id", order.id())
+                  .bind("time", order.time())
+                  .bind("received", start(day))
+                  .bind("payload", order.payload()));
+      model.send(order, day);
+    }
+    day++;
+    worker.noteDelivery();
+  }
+
+  private void migrate(TableFiles files, int killAfter) throws IOException {
+    Path tables = folder.resolve("tables");
+    files.writeTo(tables);
+    Consumer<ClickHouseClient> migration =
+        client -> {
+          List<String> lines = new ArrayList<>();
+          assertThat(new UserTableMigrator(client, lines::add).apply(tables, ""))
+              .as("the result of migrate")
+              .withFailMessage("is wrong after %s", lines)
+              .isEqualTo(files.canComputeTotals());
+        };
+    if (!engine.run(Password.MIGRATION, killAfter, migration)) {
+      worker.checkDuringMigration(files);
+      engine.run(Password.MIGRATION, 0, migration);
+    }
+    model.change(files);
+  }
+
+  private void erase(Step.Erase erase, int killAfter) {
+    List<Term> terms = List.of(new Term(erase.value(), false, "given"));
+    if (model.lostEvents() == 0
+        && model.orders().stream().anyMatch(order -> order.id().contains(erase.value()))) {
+      assertThat(
+              erasures(engine.as(Password.WRITER))
+                  .preview(terms, line -> {})
+                  .remainders()
+                  .examples())
+          .as("what the erasure lists as remaining")
+          .anyMatch(example -> example.contains(":" + erase.value()));
+    }
+    boolean hasFinished =
+        asWriter(
+            killAfter,
+            writer -> {
+              ErasureService erasures = erasures(writer);
+              erasures.add(terms);
+              if (erase.byWorker()) {
+                erasures.sweepNew(line -> {});
+              } else {
+                erasures.sweep(line -> {});
+              }
+            });
+    if (!hasFinished) {
+      asWriter(0, writer -> erasures(writer).add(terms)); // it may have died even before that
+    }
+    model.addErasure(erase.value());
+    model.sweep(hasFinished);
+  }
+
+  private void recover(Step.Recover recover, int killAfter) {
+    Optional<Backup> backup =
+        listBackups().stream()
+            .sorted(Comparator.comparing(Backup::name).reversed())
+            .skip(recover.age())
+            .findFirst();
+    Consumer<ClickHouseClient> recovery =
+        writer -> {
+          DatabaseRepair repair = new DatabaseRepair(writer, erasures(writer), line -> {});
+          repair.begin();
+          backup.ifPresent(found -> backups(writer).restore(found, line -> {}));
+          repair.repairEventTables();
+          repair.updateUserTables(recover.acceptsLoss(), line -> {});
+          if (recover.acceptsLoss()) {
+            new LossDetector(writer).accept();
+          }
+          new LossDetector(writer).checkAll();
+          repair.finish();
+        };
+    if (!asWriter(killAfter, recovery)) {
+      worker.checkDuringRecovery();
+      asWriter(0, recovery);
+    }
+    model.recover(backup.map(snapshots::get).orElse(List.of()), recover.acceptsLoss());
+  }
+
+  /** It names no single part, because the rows in a part depend on the timing of merges. */
+  private void damage(Step.Damage damage) {
+    String statement =
+        damage.wholeMonth()
+            ? "ALTER TABLE ${table} DETACH PARTITION ID {partition:String}"
+            : "ALTER TABLE ${table} DELETE WHERE event_id = {id:String} SETTINGS mutations_sync = 2";
+    engine
+        .as(Password.WRITER)
+        .execute(
+            Sql.of(statement)
+                .with("table", damage.typedTable() ? "typed_orders" : "normalized_events")
+                .bind("partition", damage.order().partition())
+                .bind("id", damage.order().id()));
+    model.damage(damage);
+    if (damage.typedTable()) {
+      worker
+          .restart(); // ClickHouse sets a part aside at its start, and then the worker starts over
+    }
+  }
+
+  private boolean asWriter(int killAfter, Consumer<ClickHouseClient> task) {
+    return engine.run(Password.WRITER, killAfter, task);
+  }
+
+  /** Without an outbox, the service has nothing to close. */
+  private ErasureService erasures(ClickHouseClient writer) {
+    return new ErasureService(
+        writer,
+        new ErasureConfig(Optional.of(folder.resolve("erasures")), Optional.empty()),
+        OutboxConfig.NONE);
+  }
+
+  private List<Backup> listBackups() {
+    return backups(engine.as(Password.WRITER)).list();
+  }
+
+  private BackupService backups(ClickHouseClient writer) {
+    String location = engine.backups().resolve(folder.getFileName()).toString();
+    return new BackupService(writer, Settings.of(BackupConfig.class, Map.of("to", location)));
+  }
+
+  private static Instant start(int day) {
+    return FIRST_DAY.plus(Duration.ofDays(day));
+  }
+}
