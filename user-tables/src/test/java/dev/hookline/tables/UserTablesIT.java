@@ -19,6 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UserTablesIT {
 
@@ -87,6 +89,31 @@ class UserTablesIT {
     assertThat(tables.acceptLostRows()).isOne();
     await().atMost(Duration.ofMinutes(2)).until(() -> poll("orders").isUpToDate());
     assertThat(shop.read("cents")).containsExactly("NULL", "5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"TRUNCATE TABLE typed_orders", "DELETE FROM typed_orders WHERE event_id = 'e1'"})
+  void aRunningUpdaterAddsRemovedRowsAgain(String damage) {
+    assertThat(poll("orders").isUpToDate()).isTrue();
+    shop.run(damage);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> poll("orders").isUpToDate() && shop.read("cents").equals(List.of("7", "5")));
+  }
+
+  @Test
+  void aDerivedTableThatCannotFollowItsChangedInputIsEmptied() throws IOException {
+    shop.fill();
+    Files.writeString(
+        folder.resolve("mean.sql"),
+        "-- every: 999d\nSELECT intDiv(ifNull(sum(cents), 0), count()) AS cents FROM migrated_own.orders");
+    shop.apply(Shop.FILE);
+    assertThat(shop.run("SELECT * FROM migrated_own.mean")).containsExactly("6");
+
+    shop.apply(Shop.FILE + "types: [refunded]");
+    assertThat(shop.run("SELECT * FROM migrated_own.mean")).isEmpty();
+    assertThat(poll("mean").failure()).isNotEmpty();
   }
 
   @Test

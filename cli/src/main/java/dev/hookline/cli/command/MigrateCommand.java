@@ -79,7 +79,7 @@ public final class MigrateCommand extends JsonCommand {
     if (done.isEmpty()) {
       terminal.print("nothing to do: schema, topics and derived tables are up to date");
     }
-    terminal.log("the folder of the derived tables is " + installation.tables());
+    terminal.log("the folder of your tables is " + installation.tables());
     terminal.result(object("done", done));
     return hasAllTables || ignoresTableErrors ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

@@ -66,7 +66,7 @@ public final class RebuildCommand extends JsonCommand {
     terminal.print(
         String.format(
             Locale.ROOT,
-            "rebuilt the objects of %d events in %.1f s (%d events/s); %d outdated rows were replaced or removed",
+            "rebuilt the objects of %d events in %.1f s (%d events/s); %d outdated rows of objects were replaced or removed",
             result.events(),
             result.duration().toMillis() / 1e3,
             result.eventsPerSecond(),

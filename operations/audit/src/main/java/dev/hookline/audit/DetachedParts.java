@@ -80,6 +80,20 @@ public final class DetachedParts {
     }
   }
 
+  /** Returns the names of all tables that have detached parts; none without the optional grant. */
+  public List<String> tables() {
+    try {
+      return writer.strings(
+          Sql.of(
+              "SELECT DISTINCT table FROM system.detached_parts WHERE database = currentDatabase() ORDER BY table"));
+    } catch (ClickHouseException e) {
+      if (e.code() == ClickHouseException.ACCESS_DENIED) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
   /** Closes the recorded losses of these tables, because they were repaired or accepted. */
   public void resolve(List<String> tables) {
     insert(OPEN_PARTS, tables);

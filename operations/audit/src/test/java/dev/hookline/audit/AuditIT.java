@@ -256,7 +256,7 @@ class AuditIT extends AuditedLog {
                     "SELECT now() - audited_at < 60, * EXCEPT audited_at FROM v_audits",
                     "JSONCompactEachRow"))
         .isEqualTo(
-            "[1, null, false, true, 9, 0, 0, 8, 1, 0, 0, 0, 0, 0, 1, 2, 0, 3, 0, 4, 0, 5, 0, 0, \"%s\", \"1970-01-01 00:00:00.000\", \"\", false, false, null]\n"
+            "[1, null, false, true, 9, 0, 0, 8, 1, 0, 0, 0, 0, 0, 1, 2, 0, 3, 0, 4, 0, 5, 0, 0, \"%s\", \"1970-01-01 00:00:00.000\", \"\", false, false, null, 0, 0]\n"
                 .formatted(report.toJson().toString().replace("\"", "\\\"")));
   }
 

@@ -74,7 +74,8 @@ public record DerivedTable(
           .formatted(view, error);
     }
     return state.isEmpty() || state.equals("Disabled")
-        ? "The refreshes of %s are stopped. Run 'hookline migrate'.".formatted(view)
+        ? "The refreshes of %s are stopped, so it is empty or outdated. Run 'hookline migrate', and correct the file if it reports an error."
+            .formatted(view)
         : "";
   }
 

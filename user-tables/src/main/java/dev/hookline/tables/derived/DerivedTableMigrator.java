@@ -71,15 +71,16 @@ public final class DerivedTableMigrator {
    * Creates a table. It replaces the table if it does not refresh, or if its file or a typed table
    * that it reads has changed.
    *
-   * @throws HooklineException if the file is invalid, or the first refresh fails
+   * @throws HooklineException if the file is invalid, or the first refresh fails. The old table is
+   *     then emptied if it has read an earlier definition of a typed table
    */
   public void apply(String name, Path file) throws IOException {
     String definition = definition(file);
     String inputs =
         TypedTables.readBy(definition, client).stream()
-            .map(TypedTable::checksum)
+            .map(table -> " " + table.checksum())
             .collect(Collectors.joining());
-    String checksum = ContentHash.of((definition + inputs).getBytes(UTF_8));
+    String checksum = ContentHash.of(definition.getBytes(UTF_8)) + inputs;
     String comment = "Managed by hookline migrate: " + file + ", checksum " + checksum;
     Optional<DerivedTable> old =
         DerivedTable.list(client).stream().filter(table -> table.name().equals(name)).findAny();
@@ -87,7 +88,12 @@ public final class DerivedTableMigrator {
             table ->
                 table.comment().equals(comment) && table.failure().isEmpty() && table.rows() >= 0)
         .isEmpty()) {
-      install(name, definition + " COMMENT " + Literals.of(comment), old.isPresent());
+      try {
+        install(name, definition + " COMMENT " + Literals.of(comment), old.isPresent());
+      } catch (HooklineException e) {
+        old.filter(this::hasChangedInput).ifPresent(this::empty);
+        throw e;
+      }
     }
   }
 
@@ -100,12 +106,19 @@ public final class DerivedTableMigrator {
   public List<DerivedTable> emptyBroken() {
     List<DerivedTable> broken =
         DerivedTable.list(client).stream().filter(this::hasLostInput).toList();
-    for (DerivedTable table : broken) {
-      // The status reports a stopped table at once, and not only after its next refresh.
-      execute("SYSTEM STOP VIEW " + table.view());
-      execute("TRUNCATE TABLE " + table.view());
-    }
+    broken.forEach(this::empty);
     return broken;
+  }
+
+  private void empty(DerivedTable table) {
+    // The status reports a stopped table at once, and not only after its next refresh.
+    execute("SYSTEM STOP VIEW " + table.view());
+    execute("TRUNCATE TABLE " + table.view());
+  }
+
+  private boolean hasChangedInput(DerivedTable table) {
+    return TypedTables.readBy(table.query(), client).stream()
+        .anyMatch(input -> !table.comment().contains(input.checksum()));
   }
 
   private boolean hasLostInput(DerivedTable table) {

@@ -9,21 +9,23 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 
 /**
  * Keeps one typed table complete. It finds new events by their block numbers, and compares the ids
- * of all older events at its start and then daily. It stores no progress, so a new filler repairs
- * whatever a kill has left. Not thread-safe.
+ * of all older events at its start, daily, and where a part of the table was removed or mutated. It
+ * stores no progress, so a new filler repairs whatever a kill has left. Not thread-safe.
  *
  * <p>The organisations take turns, with one bounded statement each, so a backlog delays only the
  * rows of its own organisation.
  */
 public final class TypedTableFiller {
-  /** The ids are compared again after this time, in case somebody has changed a table by hand. */
+  /** The ids are compared again after this time, because a merge can hide a removed part. */
   private static final Duration COMPARISON_INTERVAL = Duration.ofDays(1);
 
   /** How soon the filler notices that lost rows were restored, or that their loss was accepted. */
@@ -52,6 +54,10 @@ public final class TypedTableFiller {
 
   private final TypedRowWriter rows;
   private final LostRowFinder lostRows;
+  private final PartWatcher parts;
+
+  /** The partitions that are compared next. */
+  private final Set<String> changedPartitions = new HashSet<>();
 
   /** By organisation, in the order of their next turns. */
   private final Map<String, Backlog> backlogs = new LinkedHashMap<>();
@@ -74,6 +80,7 @@ public final class TypedTableFiller {
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, EventPosition position) {
     this.rows = new TypedRowWriter(writer, table);
     this.lostRows = new LostRowFinder(writer, table);
+    this.parts = new PartWatcher(writer, table.storedName());
     this.position = position;
     planComparison();
     backlogs.values().forEach(backlog -> backlog.mayLackOlderRows = true);
@@ -92,6 +99,9 @@ public final class TypedTableFiller {
     queueNewEvents(now);
     if (!isComparing() && hasElapsed(COMPARISON_INTERVAL, comparedNanos) && losses.isEmpty()) {
       planComparison();
+    } else if (!isComparing() && !changedPartitions.isEmpty() && losses.isEmpty()) {
+      planComparison(changedPartitions);
+      changedPartitions.clear();
     } else if (!isComparing() && hasElapsed(RECOUNT_INTERVAL, recountedNanos)) {
       recountLosses();
     }
@@ -114,6 +124,7 @@ public final class TypedTableFiller {
     if (!isComparing()) {
       lostRows.recordBackfill();
     }
+    changedPartitions.addAll(parts.changedPartitions());
   }
 
   /** Returns whether all work up to the last position is done. */
@@ -148,8 +159,11 @@ public final class TypedTableFiller {
 
   private void planComparison() {
     comparedNanos = System.nanoTime();
-    rows.pages(position.lastBlocks().keySet())
-        .forEach(page -> backlog(page.org()).uncompared.add(page));
+    planComparison(position.lastBlocks().keySet());
+  }
+
+  private void planComparison(Collection<String> partitions) {
+    rows.pages(partitions).forEach(page -> backlog(page.org()).uncompared.add(page));
   }
 
   /** Stops at the first page that is not repaired, so that an open loss costs little. */

@@ -2,6 +2,7 @@ package dev.hookline.maintenance.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.audit.DetachedParts;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -42,7 +43,7 @@ public final class ErasureService implements AutoCloseable {
    * @param rows the number of rows that would change, by table
    * @param remainders the strings that would still contain the name
    * @param discoveredPayloads how many payloads would be removed although they have no given string
-   * @param tables lines on what would happen to the users' tables
+   * @param tables lines on what would happen to the users' tables, and on what cannot be searched
    */
   public record Preview(
       Map<String, Long> rows,
@@ -164,6 +165,11 @@ public final class ErasureService implements AutoCloseable {
     outbox.ifPresent(sweep -> count(counts, OUTBOX, sweep.preview(scrubber, remainders)));
     List<String> lines = new ArrayList<>(userTables.describe());
     failures.messages().forEach(failure -> lines.add("Could not search " + failure));
+    for (String table : new DetachedParts(writer).tables()) {
+      lines.add(
+          "The detached parts of %s are not erased. Once you no longer need them, remove them with ALTER TABLE ... DROP DETACHED PART."
+              .formatted(table));
+    }
     return new Preview(counts, remainders, discovered.get(), lines);
   }
 

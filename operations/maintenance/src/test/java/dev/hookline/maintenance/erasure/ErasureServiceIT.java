@@ -89,6 +89,16 @@ class ErasureServiceIT {
   }
 
   @Test
+  @Order(0)
+  void thePreviewNamesATableWithDetachedParts() throws Exception {
+    run("ALTER TABLE added_later DETACH PARTITION tuple()");
+    List<String> lines = erasures.preview(find("bliskov"), step -> {}).tables();
+    run("ALTER TABLE added_later ATTACH PARTITION tuple()");
+
+    assertThat(lines).anyMatch(line -> line.contains("detached parts of added_later"));
+  }
+
+  @Test
   @Order(1)
   void herLoginsLeadToHerOtherStringsAndThePreviewChangesNothing() throws Exception {
     List<String> tablesWithHerName = traces();
