@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import org.apache.flink.table.data.RowData;
 import org.apache.flink.table.data.RowData.FieldGetter;
 import org.apache.flink.table.data.StringData;
+import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.RowType;
 
 /** Writes the fields of a Flink row into the columns of the same names. */
@@ -66,7 +67,9 @@ final class RowDataMapper implements RowMapper<RowData> {
     try {
       return value == null ? null : field.converter().apply(value);
     } catch (IllegalArgumentException e) {
-      return value instanceof StringData ? value.toString() : "a value with an invalid element";
+      return value instanceof StringData || value instanceof TimestampData
+          ? value.toString()
+          : "a value with an invalid element";
     }
   }
 

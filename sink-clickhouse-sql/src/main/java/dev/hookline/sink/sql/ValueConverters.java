@@ -6,8 +6,10 @@ import com.google.common.net.InetAddresses;
 import dev.hookline.sink.clickhouse.internal.row.CodecResolver;
 import dev.hookline.sink.clickhouse.internal.row.ParsedType;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -132,7 +134,16 @@ record ValueConverters(ZoneId serverZone) {
             .map(quoted -> ZoneId.of(quoted.replace("'", "")))
             .findFirst()
             .orElse(serverZone);
-    return value -> ((TimestampData) value).toLocalDateTime().atZone(zone);
+    return value -> {
+      LocalDateTime time = ((TimestampData) value).toLocalDateTime();
+      ZonedDateTime zoned = time.atZone(zone);
+      if (!zoned.toLocalDateTime().equals(time)) {
+        throw new IllegalArgumentException(
+            "%s does not exist in %s, whose clocks skip it: give the column the zone 'UTC', or use TIMESTAMP_LTZ"
+                .formatted(time, zone));
+      }
+      return zoned;
+    };
   }
 
   private Function<Object, List<Object>> elements(LogicalType from, String to) {

@@ -63,7 +63,8 @@ class SqlShardsIT {
     try (Stream<Path> files = Files.walk(directory.resolve("clickhouse-blocks"))) {
       assertThat(files.filter(Files::isRegularFile))
           .isNotEmpty()
-          .allMatch(file -> file.toString().endsWith(".committed"));
+          .anyMatch(file -> file.toString().endsWith(".committed"))
+          .noneMatch(file -> file.toString().endsWith(".lz4"));
     }
   }
 

@@ -102,6 +102,7 @@ class SqlTypesIT {
           """
           INT | NULL | Int32 | only Nullable columns hold null
           STRING | '1-1-1-1-1' | UUID | a UUID has groups of
+          TIMESTAMP(0) | '2026-03-08 02:00:00' | DateTime('America/Chicago') | 2026-03-08T02:00 does not exist in America/Chicago
           """)
   void anInvalidValueFailsTheJob(String flinkType, String value, String type, String reason) {
     create("c " + type);

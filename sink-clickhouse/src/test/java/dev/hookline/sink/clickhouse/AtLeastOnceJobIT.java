@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 import org.apache.flink.api.common.JobStatus;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** At least once in a job whose server or task fails. */
 class AtLeastOnceJobIT extends SinkJobRun {
@@ -27,6 +30,25 @@ class AtLeastOnceJobIT extends SinkJobRun {
     // that block under two tokens, and is exact only with FINAL.
     assertThat(table.rows()).as("rows without FINAL").isEqualTo(ROWS);
     table.assertExactWithFinal(ROWS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noDuplicatesWhenTheResponseIsLost(boolean inAPowerCut) throws Exception {
+    proxy.dropResponse("insert_deduplication_token");
+    RequestHold insert = proxy.holdOne("insert_deduplication_token");
+    start(CHECKPOINT_INTERVAL, 1, 1, null, atLeastOnce(), -1);
+    await("the first attempt").atMost(TIMEOUT).until(() -> insert.held() == 1);
+    try (RequestHold retry = proxy.hold("POST")) {
+      insert.release();
+      await("the retry").atMost(TIMEOUT).until(() -> retry.held() > 0);
+      if (inAPowerCut) {
+        new PowerCut().losingTokens(table).apply(SERVER.engine());
+      }
+    }
+    finish();
+
+    table.assertExact(1);
   }
 
   /** Without a checkpoint the restarted job writes all rows again. */

@@ -43,7 +43,8 @@ class BlockFilesIT {
       sink.complete(2);
     }
 
-    assertThat(names(directory)).containsExactly("3.committed");
+    assertThat(names(directory)).contains("3.committed");
+    assertThat(blockFiles()).isEmpty();
     table.assertExact(900);
   }
 
@@ -133,7 +134,7 @@ class BlockFilesIT {
     }
 
     assertThatThrownBy(() -> SinkHarness.restoreWithoutFiles(sink(), completed))
-        .hasMessageContainingAll(file.toString(), "Put the file back", "4.committed");
+        .hasMessageContainingAll(file.toString(), "Put the file back", "skip-checkpoint-2");
 
     Files.write(Files.createDirectories(file.getParent()).resolve(file.getFileName()), frame);
     SinkHarness.restore(sink(), completed).close();
@@ -193,9 +194,11 @@ class BlockFilesIT {
       }
     }
 
-    commit(sink().maxUncommittedBytes(1_000_000));
+    Files.createFile(Files.createDirectories(root.resolve("commits")).resolve("2_1_a.receipts"));
+    commit(sink());
 
-    assertThat(names(directory)).containsExactlyInAnyOrder("3_7.rowbinary.lz4", "4.committed");
+    assertThat(names(directory))
+        .containsExactlyInAnyOrder("3_7.rowbinary.lz4", "4.committed", "3.committed");
   }
 
   @Test

@@ -151,7 +151,8 @@ class CommitterParallelismIT {
 
     table.assertExact(600);
     assertThat(BlockFilesIT.names(checkpoints.resolve("clickhouse-blocks")))
-        .containsExactly("4.committed");
+        .contains("4.committed")
+        .noneMatch(name -> name.endsWith(".lz4"));
   }
 
   private static void run(MiniCluster flink, JobGraph graph) throws Exception {

@@ -10,8 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.connector.sink2.SupportsCommitter;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
+import org.apache.flink.runtime.operators.testutils.MockEnvironment;
 import org.apache.flink.streaming.api.connector.sink2.CommittableMessage;
 import org.apache.flink.streaming.api.connector.sink2.CommittableWithLineage;
 import org.apache.flink.streaming.runtime.operators.sink.CommitterOperatorFactory;
@@ -35,6 +38,9 @@ final class SinkHarness implements AutoCloseable {
       OperatorSubtaskState committer,
       Map<Path, byte[]> files) {}
 
+  private static final JobID JOB = new JobID();
+
+  private final List<MockEnvironment> tasks;
   private final OneInputStreamOperatorTestHarness<Long, CommittableMessage<PendingBlock>> writer;
   private final OneInputStreamOperatorTestHarness<
           CommittableMessage<PendingBlock>, CommittableMessage<PendingBlock>>
@@ -43,18 +49,22 @@ final class SinkHarness implements AutoCloseable {
 
   private final Map<Path, byte[]> files = new HashMap<>();
 
-  private SinkHarness(ClickHouseSink<Long> sink) throws Exception {
-    writer = new OneInputStreamOperatorTestHarness<>(new SinkWriterOperatorFactory<>(sink));
+  private SinkHarness(ClickHouseSink<Long> sink, JobID job) throws Exception {
+    tasks =
+        Stream.generate(() -> MockEnvironment.builder().setJobID(job).build()).limit(2).toList();
+    writer =
+        new OneInputStreamOperatorTestHarness<>(
+            new SinkWriterOperatorFactory<>(sink), tasks.get(0));
     @SuppressWarnings("unchecked") // only for EXACTLY_ONCE
     SupportsCommitter<PendingBlock> commits = (SupportsCommitter<PendingBlock>) sink;
     committer =
         new OneInputStreamOperatorTestHarness<>(
-            new CommitterOperatorFactory<>(commits, false, true));
+            new CommitterOperatorFactory<>(commits, false, true), tasks.get(1));
   }
 
   /** Starts without state. */
   static SinkHarness start(ClickHouseSinkBuilder<Long> sink) throws Exception {
-    SinkHarness harness = new SinkHarness(sink.build());
+    SinkHarness harness = new SinkHarness(sink.build(), JOB);
     harness.committer.open();
     harness.writer.open();
     return harness;
@@ -76,7 +86,18 @@ final class SinkHarness implements AutoCloseable {
   /** Like {@link #restore}, but leaves the block files as they are. */
   static SinkHarness restoreWithoutFiles(ClickHouseSinkBuilder<Long> sink, Checkpoint from)
       throws Exception {
-    SinkHarness harness = new SinkHarness(sink.build());
+    return restore(sink, from, JOB);
+  }
+
+  /** Like {@link #restoreWithoutFiles}, with a new job id. */
+  static SinkHarness restoreAsAnotherJob(ClickHouseSinkBuilder<Long> sink, Checkpoint from)
+      throws Exception {
+    return restore(sink, from, new JobID());
+  }
+
+  private static SinkHarness restore(ClickHouseSinkBuilder<Long> sink, Checkpoint from, JobID job)
+      throws Exception {
+    SinkHarness harness = new SinkHarness(sink.build(), job);
     harness.committer.setRestoredCheckpointId(from.id());
     harness.committer.setup();
     harness.committer.initializeState(from.committer());
@@ -139,6 +160,9 @@ final class SinkHarness implements AutoCloseable {
     try {
       writer.close();
       committer.close();
+      for (MockEnvironment task : tasks) {
+        task.close();
+      }
     } catch (Exception e) {
       throw new IllegalStateException("the operators could not be closed", e);
     }

@@ -32,6 +32,11 @@ public record BlockFile(SealedBlock withoutFrame, int compressedBytes, String pa
   }
 
   @Override
+  public Shard shard() {
+    return withoutFrame.shard();
+  }
+
+  @Override
   public long sealedAtMillis() {
     return withoutFrame.sealedAtMillis();
   }

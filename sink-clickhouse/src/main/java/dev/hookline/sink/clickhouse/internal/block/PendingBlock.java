@@ -9,6 +9,9 @@ public sealed interface PendingBlock permits SealedBlock, BlockFile {
   /** The block's id. */
   BlockToken token();
 
+  /** The shard for which the block was sealed. */
+  Shard shard();
+
   /** When the block was sealed, in epoch millis. */
   long sealedAtMillis();
 

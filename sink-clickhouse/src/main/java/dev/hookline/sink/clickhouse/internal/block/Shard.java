@@ -23,10 +23,15 @@ public record Shard(int index, int count, String addresses) {
    * at the same position matches, provided that the number of shards is unchanged.
    */
   public Optional<Shard> findIn(List<Shard> shards) {
-    List<String> replicas = List.of(addresses.split(","));
+
     return shards.stream()
-        .filter(shard -> Stream.of(shard.addresses.split(",")).anyMatch(replicas::contains))
+        .filter(this::sharesUrlWith)
         .findFirst()
         .or(() -> shards.size() == count ? Optional.of(shards.get(index)) : Optional.empty());
+  }
+
+  /** Returns whether both shards have a URL in common. */
+  public boolean sharesUrlWith(Shard other) {
+    return Stream.of(other.addresses.split(",")).anyMatch(List.of(addresses.split(","))::contains);
   }
 }

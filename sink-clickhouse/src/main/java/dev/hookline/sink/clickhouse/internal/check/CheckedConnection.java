@@ -2,12 +2,15 @@ package dev.hookline.sink.clickhouse.internal.check;
 
 import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.Shard;
+import dev.hookline.sink.clickhouse.internal.block.TableIdentity;
+import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
+import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
-import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
@@ -21,13 +24,16 @@ final class CheckedConnection implements InsertAttempt {
   private final ServerConnection server;
   private final TargetCheck check;
   private final TargetCheck.Result result;
+  private final IdentityCheck identityCheck;
   private final VerifyingInserter verifyingInserter;
 
   private CheckedConnection(
       ServerConnection server,
       TargetCheck check,
       TargetCheck.Result result,
+      IdentityCheck identityCheck,
       VerifyingInserter verifyingInserter) {
+    this.identityCheck = identityCheck;
     this.server = server;
     this.check = check;
     this.result = result;
@@ -42,12 +48,9 @@ final class CheckedConnection implements InsertAttempt {
    * @throws IOException if the server does not respond within the retry budget
    */
   static CheckedConnection open(
-      SinkSettings settings,
-      ConnectionSettings replicas,
-      TargetTable target,
-      long unverifiedBeforeMillis)
+      SinkSettings settings, Shard shard, TargetTable target, long unverifiedBeforeMillis)
       throws IOException, InterruptedException {
-    ServerConnection server = new ServerConnection(replicas, target);
+    ServerConnection server = new ServerConnection(settings.shards().get(shard.index()), target);
     boolean passed = false;
     try {
       TargetCheck check =
@@ -55,11 +58,16 @@ final class CheckedConnection implements InsertAttempt {
       TargetCheck.Result result = check.run();
       server.sendDeduplicateInsert(result.server().hasSetting(ReservedSettings.DEDUPLICATE_INSERT));
       server.materializedBlock(result.materializedBlock());
+      IdentityCheck identityCheck =
+          TargetCheck.retrying(
+              server, target, settings.retries(), () -> new IdentityCheck(server, target, shard));
+      identityCheck.validateOtherReplicas();
       passed = true;
       return new CheckedConnection(
           server,
           check,
           result,
+          identityCheck,
           new VerifyingInserter(
               server,
               new ViewRepair(server, target),
@@ -80,9 +88,13 @@ final class CheckedConnection implements InsertAttempt {
     return result;
   }
 
+  TableIdentity identity() {
+    return identityCheck.identity();
+  }
+
   @Override
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
-    InsertOutcome outcome = verifyingInserter.insert(block);
+    InsertOutcome outcome = insertIntoCurrentReplica(block);
     if (outcome instanceof Failed failed) {
       if (!failed.kind().isRetried()) {
         return check.explain(failed);
@@ -90,6 +102,17 @@ final class CheckedConnection implements InsertAttempt {
       server.switchReplica();
     }
     return outcome;
+  }
+
+  private InsertOutcome insertIntoCurrentReplica(SealedBlock block) throws InterruptedException {
+    try {
+      identityCheck.validateCurrentReplica();
+      return verifyingInserter.insert(block);
+    } catch (QueryFailedException e) {
+      return new Failed(e.kind(), e.code(), e);
+    } catch (TargetValidationException e) {
+      return new Failed(FailureKind.MISCONFIGURED, 0, e);
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.Shard;
+import dev.hookline.sink.clickhouse.internal.block.TableIdentity;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.FailureKind;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
@@ -69,9 +70,9 @@ public final class ShardConnections implements InsertAttempt {
     router = cluster.router();
     for (Shard shard : shards) {
       try {
-        ConnectionSettings replicas = settings.shards().get(shard.index());
+
         connections.add(
-            CheckedConnection.open(settings, replicas, cluster.local(), unverifiedBeforeMillis));
+            CheckedConnection.open(settings, shard, cluster.local(), unverifiedBeforeMillis));
       } catch (TargetValidationException e) {
         throw shards.size() == 1
             ? e
@@ -116,6 +117,11 @@ public final class ShardConnections implements InsertAttempt {
   /** Returns the partition key derived from the table; null if the user has declared one. */
   public PartitionExpression.Key derivedKey() {
     return connections.get(0).result().derivedKey();
+  }
+
+  /** Returns the identity of each shard's table, in the order of the shards. */
+  public List<TableIdentity> identities() {
+    return connections.stream().map(CheckedConnection::identity).toList();
   }
 
   /** Chooses the shard of each row. */

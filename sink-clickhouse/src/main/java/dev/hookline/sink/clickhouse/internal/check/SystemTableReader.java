@@ -77,6 +77,9 @@ final class SystemTableReader {
   private static final Pattern VERSIONED =
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
 
+  private static final Pattern ROW_POLICY =
+      Pattern.compile("Row level filter|Row-level security filter|ReadNothing \\(");
+
   private final ServerConnection server;
   private final TargetTable sinkTable;
 
@@ -113,6 +116,18 @@ final class SystemTableReader {
   boolean maySyncReplica() throws QueryFailedException, InterruptedException {
     String sql = "CHECK GRANT SYSTEM SYNC REPLICA ON " + sinkTable.quoted();
     return server.query(sql, Map.of()).get(0).getInteger(1) == 1;
+  }
+
+  /**
+   * Whether a row policy hides rows of the sink's table from the user. The plan shows that without
+   * a grant on {@code system.row_policies}. It has no filter if the table is empty, but only a
+   * policy makes the server read the table instead of its row count.
+   */
+  boolean hasRowPolicy() throws QueryFailedException, InterruptedException {
+    return server
+        .query("EXPLAIN actions = 1 SELECT count() FROM " + sinkTable.quoted(), Map.of())
+        .stream()
+        .anyMatch(line -> ROW_POLICY.matcher(line.getString(1)).find());
   }
 
   /** Formats an expression as the server prints it. An empty expression stays empty. */

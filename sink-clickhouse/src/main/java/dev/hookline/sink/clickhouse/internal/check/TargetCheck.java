@@ -158,6 +158,11 @@ final class TargetCheck {
     problems.addAll(new TableValidator(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
       replicationProblem(table, systemTables).ifPresent(problems::add);
+      if (systemTables.hasRowPolicy()) {
+        problems.add(
+            "a row policy hides rows from the user, so the sink would miss a block and write it twice: exempt the user, for example with CREATE ROW POLICY sink ON %s USING 1 TO …"
+                .formatted(table.name()));
+      }
       List<ViewInfo> views =
           systemTables.dependentViews(table, found -> found.name().isStrictFor(target));
       for (ViewInfo view : views) {

@@ -10,7 +10,8 @@ public final class QueryFailedException extends IOException {
   private final FailureKind kind;
   private final int code;
 
-  QueryFailedException(Failed failed) {
+  /** Wraps a classified failure. */
+  public QueryFailedException(Failed failed) {
     super(failed.cause().getMessage(), failed.cause());
     this.kind = failed.kind();
     this.code = failed.code();

@@ -5,6 +5,7 @@ import com.clickhouse.client.api.ClientFaultCause;
 import com.clickhouse.client.api.DataStreamWriter;
 import com.clickhouse.client.api.insert.InsertSettings;
 import com.clickhouse.client.api.query.GenericRecord;
+import com.clickhouse.client.api.query.QuerySettings;
 import com.clickhouse.data.ClickHouseFormat;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
@@ -56,8 +57,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The server's error for a header whose types differ from the table's. */
-  private static final int INCORRECT_DATA = 117;
+  /** The server's error for a header whose columns or types differ from the table's. */
+  public static final int INCORRECT_DATA = 117;
 
   private final ConnectionSettings settings;
   private final TargetTable target;
@@ -144,8 +145,10 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
    */
   public List<GenericRecord> query(String sql, Map<String, ?> parameters)
       throws QueryFailedException, InterruptedException {
+    QuerySettings overrides = new QuerySettings();
+    ReservedSettings.forQueries().forEach(overrides::serverSetting);
     try {
-      return await(() -> client().queryAll(sql, new HashMap<>(parameters)));
+      return await(() -> client().queryAll(sql, new HashMap<>(parameters), overrides));
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
       throw new QueryFailedException(classify(e));
     }
@@ -254,6 +257,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     InsertSettings insert = new InsertSettings();
     settings.serverSettings().forEach(insert::serverSetting);
     ReservedSettings.sent().forEach(insert::serverSetting);
+    ReservedSettings.unfiltered().forEach(insert::serverSetting);
     if (CodecResolver.containsJson(target.schema())) {
       insert.serverSetting(ReservedSettings.JSON_AS_TEXT, "1");
     }

@@ -6,6 +6,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import java.io.IOException;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,13 @@ public final class VerifyingInserter {
    */
   private static final int MISSES_PER_TOKEN = 2;
 
+  /**
+   * How many new tokens all restores of a block in a plain MergeTree have in common, so that they
+   * discard each other's delayed inserts. Other engines lose rows in merges, and each restore would
+   * have to try all the tokens of the earlier ones.
+   */
+  private static final int SHARED_TOKENS = 4;
+
   /** What is known about the earlier attempts for a block. */
   private enum History {
     /** This is the first attempt. */
@@ -53,8 +61,9 @@ public final class VerifyingInserter {
    * The state of the current block.
    *
    * @param misses how often the server has reported success although the rows were missing
+   * @param token the current deduplication token
    */
-  private record Attempts(BlockToken block, History history, int misses) {
+  private record Attempts(BlockToken block, History history, int misses, String token) {
 
     /**
      * Records a failed insert. It restarts the count of misses for the current token, because the
@@ -63,16 +72,18 @@ public final class VerifyingInserter {
     Attempts after(Failed failure) {
       boolean failed = history == History.FAILED || failure.code() != 0;
       return new Attempts(
-          block, failed ? History.FAILED : History.UNANSWERED, misses - misses % MISSES_PER_TOKEN);
+          block,
+          failed ? History.FAILED : History.UNANSWERED,
+          misses - misses % MISSES_PER_TOKEN,
+          token);
     }
 
     Attempts afterMiss() {
-      return new Attempts(block, history, misses + 1);
+      return new Attempts(block, history, misses + 1, token);
     }
 
-    String token() {
-      int suffix = misses / MISSES_PER_TOKEN;
-      return suffix == 0 ? block.toString() : block + "-" + suffix;
+    Attempts withSuffix(Object suffix) {
+      return new Attempts(block, history, misses, block + "-" + suffix);
     }
   }
 
@@ -81,6 +92,9 @@ public final class VerifyingInserter {
   private final DeliveryMode mode;
   private final long unverifiedBeforeMillis;
   private Attempts attempts;
+
+  /** Whether a restored block has already given the inserts of the earlier run time to end. */
+  private boolean hasWaitedForEarlierRun;
 
   /**
    * Creates an inserter that writes {@code table} and repairs {@code views}.
@@ -100,7 +114,11 @@ public final class VerifyingInserter {
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
     if (attempts == null || !attempts.block().equals(block.token())) {
       attempts =
-          new Attempts(block.token(), mayBeRestored(block) ? History.FAILED : History.NONE, 0);
+          new Attempts(
+              block.token(),
+              mayBeRestored(block) ? History.FAILED : History.NONE,
+              0,
+              block.token().toString());
     }
     try {
       return attempts.history() != History.NONE && isComplete(block) ? new Written() : send(block);
@@ -133,7 +151,7 @@ public final class VerifyingInserter {
       return false;
     } else {
       // A restart may have been a power cut, which can lose tokens.
-      return state.restarted() && isCompleteAfterRestart(block);
+      return state.restarted() && isFoundWithItsViews(block);
     }
   }
 
@@ -150,7 +168,7 @@ public final class VerifyingInserter {
     return found.rows() > 0;
   }
 
-  private boolean isCompleteAfterRestart(SealedBlock block)
+  private boolean isFoundWithItsViews(SealedBlock block)
       throws QueryFailedException, InterruptedException {
     try {
       BlockFinder.Found found = table.findRecent(block);
@@ -165,12 +183,28 @@ public final class VerifyingInserter {
   }
 
   private InsertOutcome send(SealedBlock block) throws QueryFailedException, InterruptedException {
+    return send(block, attempts.history() == History.NONE);
+  }
+
+  /**
+   * The server cannot discard a block with an unused token, so then its success needs no search.
+   */
+  private InsertOutcome send(SealedBlock block, boolean isUnusedToken)
+      throws QueryFailedException, InterruptedException {
     InsertOutcome outcome = table.insert(block, attempts.token());
     if (outcome instanceof Failed failed) {
       attempts = attempts.after(failed);
-      return failed;
+      return failed.code() == ServerConnection.INCORRECT_DATA && isRestoredAndComplete(block)
+          ? new Written()
+          : failed;
     }
-    return attempts.history() == History.NONE ? outcome : verify(block);
+    return isUnusedToken ? outcome : verify(block);
+  }
+
+  /** After a column was renamed or dropped, the server rejects even a block that it already has. */
+  private boolean isRestoredAndComplete(SealedBlock block)
+      throws QueryFailedException, InterruptedException {
+    return mayBeRestored(block) && !table.stateSince(block).quorum() && isFoundWithItsViews(block);
   }
 
   private InsertOutcome verify(SealedBlock block)
@@ -188,15 +222,26 @@ public final class VerifyingInserter {
     if (tokenHadPart(state)) {
       return new Written(); // a merge has replaced, summed or collapsed the rows
     }
+    return sendMissing(block, state);
+  }
+
+  private InsertOutcome sendMissing(SealedBlock block, TableState state)
+      throws QueryFailedException, InterruptedException {
     String problem = "the server dropped " + block + " as a duplicate, but its rows are missing";
     attempts = attempts.afterMiss();
+    boolean mayBeMerged = mayBeRestored(block) && !state.plain();
     if (attempts.misses() % MISSES_PER_TOKEN != 0) {
-      return new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException(problem));
+      // A backoff for each of many merged blocks would exhaust the retry budget.
+      return mayBeMerged && hasWaitedForEarlierRun
+          ? send(block)
+          : new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException(problem));
     }
+    hasWaitedForEarlierRun |= mayBeMerged;
+    int number = attempts.misses() / MISSES_PER_TOKEN;
+    boolean isShared = !mayBeMerged && number <= SHARED_TOKENS;
+    attempts = attempts.withSuffix(isShared ? number : UUID.randomUUID());
     LOG.warn("{}: resending it with token {}", problem, attempts.token());
-    // This insert is verified too, because an earlier run of the task may already have used the new
-    // token.
-    return send(block);
+    return send(block, /* isUnusedToken= */ !isShared);
   }
 
   private Written withViewsRepaired(SealedBlock block)

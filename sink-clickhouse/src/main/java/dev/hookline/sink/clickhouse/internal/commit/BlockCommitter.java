@@ -4,11 +4,13 @@ import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
-import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
+import dev.hookline.sink.clickhouse.internal.files.CommitLog;
+import dev.hookline.sink.clickhouse.internal.files.RerunGuard;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.apache.flink.api.connector.sink2.Committer;
 import org.apache.flink.api.connector.sink2.Committer.CommitRequest;
@@ -18,7 +20,8 @@ import org.apache.flink.api.connector.sink2.CommitterInitContext;
  * Inserts the blocks of a completed checkpoint.
  *
  * <p>After a restore, Flink passes in the blocks of the restored checkpoint again, even if they
- * were committed long ago, and they are sent with the same bytes and tokens.
+ * were committed long ago. Unless the {@link CommitLog} knows that, they are sent with the same
+ * bytes and tokens.
  *
  * <p>{@link #commit} either returns with all blocks in the table, or throws, which fails the job
  * and leaves the blocks in the checkpoint. It does its own retries instead of using {@code
@@ -30,7 +33,8 @@ public final class BlockCommitter implements Committer<PendingBlock> {
   private static final long MAX_CLOCK_SKEW_MILLIS = 60_000;
 
   private final ParallelInserter inserter;
-  private final BlockFileReader files;
+  private final CommitLog log;
+  private final Optional<RerunGuard> guard;
   private final InsertMetrics metrics;
   private final UncommittedBlocks uncommitted;
   private final long restoredAtMillis;
@@ -42,12 +46,14 @@ public final class BlockCommitter implements Committer<PendingBlock> {
    */
   BlockCommitter(
       ParallelInserter inserter,
-      BlockFileReader files,
+      CommitLog log,
+      Optional<RerunGuard> guard,
       InsertMetrics metrics,
       UncommittedBlocks uncommitted,
       long restoredAtMillis) {
     this.inserter = inserter;
-    this.files = files;
+    this.log = log;
+    this.guard = guard;
     this.metrics = metrics;
     this.uncommitted = uncommitted;
     this.restoredAtMillis = restoredAtMillis;
@@ -70,11 +76,18 @@ public final class BlockCommitter implements Committer<PendingBlock> {
             || context.getTaskInfo().getAttemptNumber() > 0;
     long restoredAtMillis = restored ? System.currentTimeMillis() : 0;
     long unverifiedBeforeMillis = restored ? restoredAtMillis + MAX_CLOCK_SKEW_MILLIS : 0;
+    CommitLog log =
+        new CommitLog(checkpoints.blockFiles(settings), context.getRestoredCheckpointId());
+    ParallelInserter.Opener opener =
+        () -> {
+          ShardConnections shards = ShardConnections.open(settings, unverifiedBeforeMillis);
+          log.connected(shards.identities());
+          return shards.inserter(metrics);
+        };
     return new BlockCommitter(
-        new ParallelInserter(
-            () -> ShardConnections.open(settings, unverifiedBeforeMillis).inserter(metrics),
-            settings.parallelInserts()),
-        new BlockFileReader(checkpoints.blockFiles(settings)),
+        new ParallelInserter(opener, settings.parallelInserts()),
+        log,
+        checkpoints.rerunGuard(settings, context, context.metricGroup()),
         metrics,
         UncommittedBlocks.ofCommitter(UncommittedBlocks.Key.of(sinkId, context)),
         restoredAtMillis);
@@ -87,21 +100,29 @@ public final class BlockCommitter implements Committer<PendingBlock> {
       return;
     }
     List<PendingBlock> blocks = requests.stream().map(CommitRequest::getCommittable).toList();
-    for (PendingBlock block : blocks) {
-      // Count only restored blocks as resent, not those that this attempt's writer sealed before
-      // the committer was created.
-      if (block.sealedAtMillis() < restoredAtMillis && !uncommitted.contains(block.token())) {
-        metrics.resent();
-      }
+    List<PendingBlock> restored = blocks.stream().filter(this::isRestored).toList();
+    restored.forEach(block -> metrics.resent());
+    // The blocks of a savepoint are never sealed again, so a cleanup must keep their rows.
+    if (guard.isPresent() && (restored.isEmpty() || !log.hasRestoredCheckpoint())) {
+      guard.get().beforeCommit(blocks);
     }
     uncommitted.commitStarted();
     try {
-      inserter.insert(blocks, files, this::written);
-      files.remove(blocks);
+      log.begin(blocks);
+      inserter.insert(blocks, log, this::written);
+      log.end(blocks);
+      if (!restored.isEmpty()) {
+        log.flush();
+      }
       blocks.forEach(block -> uncommitted.committed(block.token()));
     } finally {
       uncommitted.commitEnded();
     }
+  }
+
+  /** This attempt's writer may also have sealed blocks before the committer was created. */
+  private boolean isRestored(PendingBlock block) {
+    return block.sealedAtMillis() < restoredAtMillis && !uncommitted.contains(block.token());
   }
 
   /**
@@ -118,6 +139,7 @@ public final class BlockCommitter implements Committer<PendingBlock> {
   public void close() {
     try {
       inserter.close();
+      log.flush();
     } finally {
       uncommitted.release();
     }

@@ -1,11 +1,14 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
+import dev.hookline.sink.clickhouse.internal.files.RerunGuard;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Optional;
+import org.apache.flink.api.connector.sink2.InitContext;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.core.fs.Path;
+import org.apache.flink.metrics.MetricGroup;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /**
@@ -14,20 +17,32 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
  *
  * @param interval zero if the job takes no checkpoints
  * @param directory empty if it is not set
+ * @param submittedAtMillis when the job graph was built
  */
-public record JobCheckpoints(Duration interval, String directory) implements Serializable {
+public record JobCheckpoints(Duration interval, String directory, long submittedAtMillis)
+    implements Serializable {
 
   /**
    * The fallback for a sink that runs without its pre-commit topology, which reads the settings.
    */
-  public static final JobCheckpoints UNKNOWN = new JobCheckpoints(Duration.ofMinutes(1), "");
+  public static final JobCheckpoints UNKNOWN = new JobCheckpoints(Duration.ofMinutes(1), "", 0);
 
   /** Reads the settings of a job. */
   public static JobCheckpoints of(StreamExecutionEnvironment env) {
     long millis = JobValidator.hasCheckpoints(env) ? env.getCheckpointInterval() : 0;
     return new JobCheckpoints(
         Duration.ofMillis(millis),
-        env.getConfiguration().getOptional(CheckpointingOptions.CHECKPOINTS_DIRECTORY).orElse(""));
+        env.getConfiguration().getOptional(CheckpointingOptions.CHECKPOINTS_DIRECTORY).orElse(""),
+        System.currentTimeMillis());
+  }
+
+  /** Returns the guard for a writer or committer; empty if the job takes checkpoints. */
+  public Optional<RerunGuard> rerunGuard(
+      SinkSettings sink, InitContext context, MetricGroup operator) {
+    return interval.isZero()
+        ? Optional.of(
+            new RerunGuard(blockFiles(sink), sink.target(), submittedAtMillis, context, operator))
+        : Optional.empty();
   }
 
   /** Returns the directory for a sink's block files; empty if neither sink nor job has one. */

@@ -1,15 +1,13 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
 import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
-import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
+import dev.hookline.sink.clickhouse.internal.files.CommitLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -50,8 +48,7 @@ final class ParallelInserter implements AutoCloseable {
    * @throws IOException the first failure, with the others suppressed; some blocks may be in the
    *     table
    */
-  void insert(
-      Collection<PendingBlock> blocks, BlockFileReader files, Consumer<PendingBlock> written)
+  void insert(Collection<PendingBlock> blocks, CommitLog log, Consumer<PendingBlock> written)
       throws IOException, InterruptedException {
     int neededConnections = Math.max(1, Math.min(connections, blocks.size()));
     while (inserters.size() < neededConnections) {
@@ -60,7 +57,7 @@ final class ParallelInserter implements AutoCloseable {
     Queue<PendingBlock> pending = new ConcurrentLinkedQueue<>(blocks);
     AtomicBoolean failed = new AtomicBoolean();
     if (neededConnections == 1) {
-      insertAll(inserters.get(0), pending, files, failed, written);
+      insertAll(inserters.get(0), pending, log, failed, written);
       return;
     }
     if (threads == null) {
@@ -71,7 +68,7 @@ final class ParallelInserter implements AutoCloseable {
       running.add(
           threads.submit(
               () -> {
-                insertAll(inserter, pending, files, failed, written);
+                insertAll(inserter, pending, log, failed, written);
                 return null;
               }));
     }
@@ -90,7 +87,7 @@ final class ParallelInserter implements AutoCloseable {
   private static void insertAll(
       BlockInserter inserter,
       Queue<PendingBlock> pending,
-      BlockFileReader files,
+      CommitLog log,
       AtomicBoolean failed,
       Consumer<PendingBlock> written)
       throws IOException, InterruptedException {
@@ -102,10 +99,7 @@ final class ParallelInserter implements AutoCloseable {
         if (block == null) {
           break;
         }
-        Optional<SealedBlock> rows = files.read(block);
-        if (rows.isPresent()) {
-          inserter.insert(rows.get(), retries);
-        }
+        log.commit(block, rows -> inserter.insert(rows, retries));
         written.accept(block);
       }
       done = true;

@@ -20,9 +20,10 @@ import org.apache.flink.core.fs.Path;
  * The directory with the block files of one attempt of one writer. Blocks are numbered in the order
  * in which they are committed.
  *
- * <p>For example, {@code 7_41.rowbinary.lz4} is block 7, written after the barrier of checkpoint
- * 41. The empty marker file {@code 7.committed} records that all blocks up to 7 are in the table.
- * It replaces their files, and is kept for the checkpoints and savepoints that still refer to them.
+ * <p>For example, {@code 7_41_c0ffee.rowbinary.lz4} is block 7, written after the barrier of
+ * checkpoint 41 for the table with the id c0ffee. The empty marker file {@code 7.committed} records
+ * that all blocks up to 7 are in their tables. It replaces their files, and is kept for the
+ * checkpoints and savepoints that still refer to them.
  */
 record AttemptDirectory(Path path) {
 
@@ -30,15 +31,17 @@ record AttemptDirectory(Path path) {
   static final long NO_CHECKPOINTS = -1;
 
   private static final int MAX_LISTINGS = 10;
-  private static final Pattern BLOCK = Pattern.compile("(\\d+)_(-?\\d+)\\.rowbinary\\.lz4");
+  private static final Pattern BLOCK =
+      Pattern.compile("(\\d+)_(-?\\d+)_?([0-9a-f]*)\\.rowbinary\\.lz4");
   private static final Pattern MARKER = Pattern.compile("(\\d+)\\.committed");
 
   /**
    * A block's file, or a marker.
    *
    * @param barrier the last checkpoint before the block; {@link #NO_CHECKPOINTS} for a marker
+   * @param table the id of the block's table; empty for a marker, and for a file of 0.5.0
    */
-  record Entry(Path path, long number, long barrier, boolean isMarker) {
+  record Entry(Path path, long number, long barrier, String table, boolean isMarker) {
 
     /** Returns empty for a file that the sink has not written. */
     static Optional<Entry> of(Path path) {
@@ -46,10 +49,15 @@ record AttemptDirectory(Path path) {
       Matcher marker = MARKER.matcher(path.getName());
       if (block.matches()) {
         return Optional.of(
-            new Entry(path, Long.parseLong(block.group(1)), Long.parseLong(block.group(2)), false));
+            new Entry(
+                path,
+                Long.parseLong(block.group(1)),
+                Long.parseLong(block.group(2)),
+                block.group(3),
+                false));
       }
       return marker.matches()
-          ? Optional.of(new Entry(path, Long.parseLong(marker.group(1)), NO_CHECKPOINTS, true))
+          ? Optional.of(new Entry(path, Long.parseLong(marker.group(1)), NO_CHECKPOINTS, "", true))
           : Optional.empty();
     }
   }
@@ -59,8 +67,8 @@ record AttemptDirectory(Path path) {
   }
 
   /** Writes a block's frame durably, and returns its file. */
-  Path write(long number, long barrier, byte[] frame) throws IOException {
-    Path file = new Path(path, number + "_" + barrier + ".rowbinary.lz4");
+  Path write(long number, long barrier, String table, byte[] frame) throws IOException {
+    Path file = new Path(path, number + "_" + barrier + "_" + table + ".rowbinary.lz4");
     create(file, frame);
     return file;
   }
@@ -77,7 +85,7 @@ record AttemptDirectory(Path path) {
     return entries().stream().anyMatch(entry -> entry.isMarker() && entry.number() >= number);
   }
 
-  Path marker(long number) {
+  private Path marker(long number) {
     return new Path(path, number + ".committed");
   }
 
@@ -132,7 +140,8 @@ record AttemptDirectory(Path path) {
     }
   }
 
-  private static void create(Path file, byte[] content) throws IOException {
+  /** Writes a file durably. */
+  static void create(Path file, byte[] content) throws IOException {
     try (FSDataOutputStream out = file.getFileSystem().create(file, WriteMode.OVERWRITE)) {
       out.write(content);
       out.sync();

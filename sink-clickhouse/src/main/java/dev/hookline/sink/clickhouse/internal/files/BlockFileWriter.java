@@ -1,7 +1,10 @@
 package dev.hookline.sink.clickhouse.internal.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.sink.clickhouse.internal.block.BlockFile;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.block.TableIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.flink.api.common.JobID;
 import org.apache.flink.core.fs.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,26 +24,29 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each file has an <em>owner</em>, which is an id that the writer keeps in its state, so that a
  * restored writer inherits it. The files that an owner wrote after the restored checkpoint are
- * <em>abandoned</em>, because the job reads their rows again.
+ * <em>abandoned</em>, because the job reads their rows again. Another job that starts from the same
+ * state must leave them alone, so the directories are named after a hash of the owner, the job and
+ * its tables.
  *
  * <p>Not thread-safe.
  */
 public final class BlockFileWriter implements AutoCloseable {
 
   /**
-   * How long to keep markers, which a restore may need, and the files of a failed batch job, which
-   * an operator may need.
+   * How long to keep markers and receipts, which a restore may need, and the files of a failed
+   * batch job, which an operator may need.
    */
   private static final Duration RETENTION = Duration.ofDays(90);
 
   private static final Logger LOG = LoggerFactory.getLogger(BlockFileWriter.class);
 
   /**
-   * An attempt's directory is named after its owner, its start in epoch millis, and a random id.
+   * An attempt's directory is named after that hash, its start in epoch millis, and a random id.
    */
   private static final Pattern ATTEMPT = Pattern.compile("[0-9a-f-]{36}_(\\d+)_[0-9a-f]+");
 
   private final AttemptDirectory directory;
+  private final List<TableIdentity> tables;
   private final long restoredCheckpoint;
   private final List<AttemptDirectory> newestAttempts = new ArrayList<>();
   private final List<AttemptDirectory> oldAttempts = new ArrayList<>();
@@ -60,12 +67,23 @@ public final class BlockFileWriter implements AutoCloseable {
    *     sink
    */
   public BlockFileWriter(
-      Path root, List<String> owners, OptionalLong restoredCheckpoint, boolean deletesExpired)
+      Path root,
+      JobID job,
+      List<TableIdentity> tables,
+      List<String> owners,
+      OptionalLong restoredCheckpoint,
+      boolean deletesExpired)
       throws IOException {
     this.restoredCheckpoint = restoredCheckpoint.orElse(AttemptDirectory.NO_CHECKPOINTS);
+    this.tables = tables;
+    List<String> prefixes =
+        owners.stream()
+            .map(owner -> owner + job + TableIdentity.fingerprint(tables))
+            .map(text -> UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString())
+            .toList();
     this.lastBarrier = this.restoredCheckpoint;
     long random = UUID.randomUUID().getLeastSignificantBits();
-    String name = "%s_%s_%x".formatted(owners.get(0), System.currentTimeMillis(), random);
+    String name = "%s_%s_%x".formatted(prefixes.get(0), System.currentTimeMillis(), random);
     this.directory = new AttemptDirectory(new Path(root, name));
     List<AttemptDirectory> attempts =
         AttemptDirectory.list(root).stream()
@@ -77,9 +95,12 @@ public final class BlockFileWriter implements AutoCloseable {
         oldAttempts.add(attempt);
       }
     }
-    for (String owner : owners) {
+    if (deletesExpired) {
+      new RecordDirectory(root).deleteOlderThan(expiredBeforeMillis);
+    }
+    for (String prefix : prefixes) {
       List<AttemptDirectory> newestFirst =
-          attempts.stream().filter(attempt -> attempt.name().startsWith(owner)).toList();
+          attempts.stream().filter(attempt -> attempt.name().startsWith(prefix)).toList();
       // Keep the newest attempt's files for now. If this task was paused during startup, they may
       // belong to the task that has replaced it.
       newestFirst.stream().findFirst().ifPresent(newestAttempts::add);
@@ -104,7 +125,9 @@ public final class BlockFileWriter implements AutoCloseable {
       LOG.info("uncommitted blocks beyond maxUncommittedBytes go to {}", directory.path());
     }
     try {
-      return BlockFile.of(block, directory.write(++started, lastBarrier, block.frame()).toString());
+      String table = tables.get(block.shard().index()).id();
+      return BlockFile.of(
+          block, directory.write(++started, lastBarrier, table, block.frame()).toString());
     } catch (IOException e) {
       throw new IOException(
           "%s cannot be written to %s: %s. Free space there, or set blocksDirectory"

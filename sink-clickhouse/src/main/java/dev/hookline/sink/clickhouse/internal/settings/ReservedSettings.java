@@ -51,6 +51,40 @@ public final class ReservedSettings {
           Map.entry("timeout_overflow_mode", "throw"),
           Map.entry("group_by_overflow_mode", "throw"));
 
+  /** These would also drop rows of a view, or of a block that is converted to wider types. */
+  private static final Map<String, String> UNFILTERED =
+      Map.ofEntries(
+          Map.entry("limit", "0"),
+          Map.entry("offset", "0"),
+          Map.entry("additional_table_filters", "{}"),
+          Map.entry("additional_result_filter", ""),
+          Map.entry("max_rows_to_read", "0"),
+          Map.entry("max_bytes_to_read", "0"),
+          Map.entry("max_rows_to_read_leaf", "0"),
+          Map.entry("max_bytes_to_read_leaf", "0"),
+          Map.entry("use_query_cache", "0"));
+
+  /** ClickHouse's defaults for the settings that could change, cut short or reject a search. */
+  private static final Map<String, String> FOR_QUERIES =
+      Map.ofEntries(
+          Map.entry("final", "0"),
+          Map.entry("apply_deleted_mask", "1"),
+          Map.entry("empty_result_for_aggregation_by_empty_set", "0"),
+          Map.entry("aggregate_functions_null_for_empty", "0"),
+          Map.entry("prefer_column_name_to_alias", "0"),
+          Map.entry("allow_experimental_parallel_reading_from_replicas", "0"),
+          Map.entry("optimize_trivial_count_query", "1"),
+          Map.entry("force_primary_key", "0"),
+          Map.entry("force_index_by_date", "0"),
+          Map.entry("force_optimize_projection", "0"),
+          Map.entry("max_partitions_to_read", "-1"),
+          Map.entry("max_result_rows", "0"),
+          Map.entry("max_result_bytes", "0"),
+          Map.entry("set_overflow_mode", "throw"),
+          Map.entry("sort_overflow_mode", "throw"),
+          Map.entry("distinct_overflow_mode", "throw"),
+          Map.entry("join_overflow_mode", "throw"));
+
   private static final Map<String, String> REASONS =
       Map.ofEntries(
           Map.entry("insert_deduplication_token", "the sink sends the token of each block"),
@@ -100,6 +134,21 @@ public final class ReservedSettings {
   /** Settings that every insert carries, by name. {@link #DEDUPLICATE_INSERT} is not included. */
   public static Map<String, String> sent() {
     return SENT;
+  }
+
+  /**
+   * Settings that every insert and query carries, to turn off the filters and read limits of the
+   * user's profile.
+   */
+  public static Map<String, String> unfiltered() {
+    return UNFILTERED;
+  }
+
+  /** Settings that every query carries. If the profile forbids one, the check on startup fails. */
+  public static Map<String, String> forQueries() {
+    Map<String, String> settings = new TreeMap<>(FOR_QUERIES);
+    settings.putAll(UNFILTERED);
+    return settings;
   }
 
   /** The subset of {@link #sent()} that keeps an insert in one block. */

@@ -7,12 +7,14 @@ import dev.hookline.sink.clickhouse.RowValidator;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
+import dev.hookline.sink.clickhouse.internal.block.TableIdentity;
 import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
 import dev.hookline.sink.clickhouse.internal.commit.JobCheckpoints;
 import dev.hookline.sink.clickhouse.internal.commit.UncommittedBlocks;
 import dev.hookline.sink.clickhouse.internal.files.BlockFileWriter;
+import dev.hookline.sink.clickhouse.internal.files.RerunGuard;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import dev.hookline.sink.clickhouse.internal.row.RowValidation;
@@ -73,10 +75,15 @@ public record WriterFactory<T>(
   public StatefulSinkWriter<T, String> createSealingWriter(
       UUID sinkId, JobCheckpoints checkpoints, List<String> fileOwners, WriterInitContext context)
       throws IOException {
+    Optional<RerunGuard> guard = checkpoints.rerunGuard(settings, context, context.metricGroup());
+    if (guard.isPresent()) {
+      guard.get().beforeWriting();
+    }
     ShardConnections connection = connectAndCheck();
     connection.close();
     List<String> owners = fileOwners.isEmpty() ? List.of(newFileOwner(context)) : fileOwners;
-    Optional<BlockFileWriter> files = fileWriter(checkpoints, owners, context);
+    Optional<BlockFileWriter> files =
+        fileWriter(checkpoints, connection.identities(), owners, context);
     UncommittedBlocks uncommitted =
         UncommittedBlocks.ofWriter(UncommittedBlocks.Key.of(sinkId, context));
     WriterMetrics.register(uncommitted, context.metricGroup());
@@ -102,7 +109,10 @@ public record WriterFactory<T>(
   }
 
   private Optional<BlockFileWriter> fileWriter(
-      JobCheckpoints checkpoints, List<String> owners, WriterInitContext context)
+      JobCheckpoints checkpoints,
+      List<TableIdentity> tables,
+      List<String> owners,
+      WriterInitContext context)
       throws IOException {
     Optional<Path> root = checkpoints.blockFiles(settings);
     if (root.isEmpty()) {
@@ -114,7 +124,14 @@ public record WriterFactory<T>(
             : OptionalLong.of(context.getRestoredCheckpointId().orElse(0));
     boolean deletesExpired = context.getTaskInfo().getIndexOfThisSubtask() == 0;
     try {
-      return Optional.of(new BlockFileWriter(root.get(), owners, restored, deletesExpired));
+      return Optional.of(
+          new BlockFileWriter(
+              root.get(),
+              context.getJobInfo().getJobId(),
+              tables,
+              owners,
+              restored,
+              deletesExpired));
     } catch (IOException | RuntimeException e) {
       throw new IOException(
           root.get()

@@ -9,6 +9,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerModel.Fault;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -17,13 +18,18 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the real {@link VerifyingInserter} through every order of up to four faults. */
+/**
+ * Runs the real {@link VerifyingInserter} through every order of up to four faults. With the real
+ * {@code CommitLog}, it also runs every order of the steps in the life of a job.
+ */
 @Tag("bulk")
 class FaultOrdersTest {
 
@@ -114,6 +120,30 @@ class FaultOrdersTest {
                 "insert", "REQUEST_DELAYED", "finds 0", "lands", "POWER_CUT", "insert", "finds 2"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, FILE",
+    "false, FILE",
+    "true, MEMORY",
+    "false, MEMORY",
+    "true, NO_DIRECTORY",
+    "false, NO_DIRECTORY"
+  })
+  void noLifeOfAJobLosesDoublesOrBlocksRows(
+      boolean plain, JobLife.Storage storage, @TempDir Path directory) throws Exception {
+    // Four steps without a fault of the server, and two steps with one.
+    for (int faults : List.of(0, 1)) {
+      long histories =
+          search(
+              choices -> {
+                ServerModel production =
+                    new ServerModel(table(plain, false), OF_ONE_SERVER, faults, choices);
+                new JobLife(production, plain, storage, directory).run(4 - 2 * faults, choices);
+              });
+      assertThat(histories).isGreaterThan(200);
+    }
+  }
+
   private static TableState table(boolean plain, boolean replicated) {
     return new TableState(plain, replicated, false, false);
   }
@@ -121,14 +151,21 @@ class FaultOrdersTest {
   /** Uses a new thread, because under JUnit's deep stack most time would go into stack traces. */
   private static long explore(TableState table, Set<Fault> faults, Consumer<ServerModel> check)
       throws Exception {
-    FutureTask<Long> histories = new FutureTask<>(() -> search(table, faults, check));
+    FutureTask<Long> histories =
+        new FutureTask<>(
+            () ->
+                search(
+                    choices -> {
+                      ServerModel server = new ServerModel(table, faults, MAX_FAULTS, choices);
+                      commit(server);
+                      check.accept(server);
+                    }));
     new Thread(histories).start();
     return histories.get();
   }
 
   /** Searches depth first: each history repeats the previous one up to its last choice of "no". */
-  private static long search(TableState table, Set<Fault> faults, Consumer<ServerModel> check)
-      throws InterruptedException {
+  private static long search(ThrowingConsumer<BooleanSupplier> history) {
     long histories = 0;
     for (List<Boolean> prefix = List.of(); ; ) {
       Iterator<Boolean> replayed = prefix.iterator();
@@ -139,9 +176,7 @@ class FaultOrdersTest {
             made.add(choice);
             return choice;
           };
-      ServerModel server = new ServerModel(table, faults, MAX_FAULTS, choices);
-      commit(server);
-      check.accept(server);
+      history.accept(choices);
       histories++;
       int last = made.lastIndexOf(false);
       if (last < 0) {
@@ -152,16 +187,21 @@ class FaultOrdersTest {
     }
   }
 
+  static void insert(ServerModel server, SealedBlock block, long unverifiedBefore)
+      throws InterruptedException {
+    VerifyingInserter inserter =
+        new VerifyingInserter(server, server, DeliveryMode.EXACTLY_ONCE, unverifiedBefore);
+    for (int attempt = 0; !(inserter.insert(block) instanceof Written); attempt++) {
+      if (attempt == MAX_ATTEMPTS) {
+        fail("no end after %s", server.trace);
+      }
+    }
+  }
+
   private static void commit(ServerModel server) throws InterruptedException {
     for (long unverifiedBefore = 0; ; unverifiedBefore = SEALED_AT + 1) {
       try {
-        VerifyingInserter inserter =
-            new VerifyingInserter(server, server, DeliveryMode.EXACTLY_ONCE, unverifiedBefore);
-        for (int attempt = 0; !(inserter.insert(BLOCK) instanceof Written); attempt++) {
-          if (attempt == MAX_ATTEMPTS) {
-            fail("no end after %s", server.trace);
-          }
-        }
+        insert(server, BLOCK, unverifiedBefore);
         server.finish();
         return;
       } catch (ServerModel.TaskRestart e) {

@@ -46,6 +46,8 @@ final class ServerModel implements BlockStore, DependentViews {
   final List<String> trace = new ArrayList<>();
   int copies;
   boolean inView;
+  int inserts;
+  int restarts;
 
   private final TableState table;
   private final Set<Fault> faults;
@@ -55,8 +57,10 @@ final class ServerModel implements BlockStore, DependentViews {
   private final Set<String> withoutQuorum = new HashSet<>();
   private final List<String> delayed = new ArrayList<>();
   private int faultsLeft;
+  private int mergedCopies;
   private boolean restarted;
   private boolean lagging;
+  private boolean hadFault;
   private boolean landedLate;
   private boolean forgotTokens;
 
@@ -72,11 +76,20 @@ final class ServerModel implements BlockStore, DependentViews {
     return landedLate && forgotTokens;
   }
 
+  boolean hasLostTokens() {
+    return forgotTokens;
+  }
+
+  boolean hadFault() {
+    return hadFault;
+  }
+
   private boolean happens(Fault fault) {
     if (faultsLeft == 0 || !faults.contains(fault) || !choices.getAsBoolean()) {
       return false;
     }
     faultsLeft--;
+    hadFault = true;
     return trace.add(fault.name());
   }
 
@@ -91,8 +104,7 @@ final class ServerModel implements BlockStore, DependentViews {
       }
     }
     if (!tokens.isEmpty() && happens(Fault.POWER_CUT)) {
-      kill();
-      forgetTokens();
+      cutPower();
     }
     // No request is delayed for as long as a whole window lasts.
     if (!tokens.isEmpty() && delayed.isEmpty() && happens(Fault.WINDOW_OVERRUN)) {
@@ -108,6 +120,17 @@ final class ServerModel implements BlockStore, DependentViews {
     meanwhile();
     landedLate |= !delayed.isEmpty();
     delayed.forEach(this::land);
+    delayed.clear();
+  }
+
+  /** Newer rows replace all rows of the block, unless the table is plain. */
+  void merge() {
+    mergedCopies = table.plain() ? 0 : copies;
+  }
+
+  void cutPower() {
+    kill();
+    forgetTokens();
   }
 
   private void land(String token) {
@@ -118,6 +141,7 @@ final class ServerModel implements BlockStore, DependentViews {
   private void kill() {
     delayed.clear();
     restarted = true;
+    restarts++;
   }
 
   private void forgetTokens() {
@@ -129,6 +153,7 @@ final class ServerModel implements BlockStore, DependentViews {
   @Override
   public InsertOutcome insert(SealedBlock block, String token) {
     meanwhile();
+    inserts++;
     trace.add("insert" + token.substring(block.token().toString().length()));
     if (withoutQuorum.remove(token)) {
       // A duplicate waits for the quorum, and reports success when the server gives the part up.
@@ -186,7 +211,7 @@ final class ServerModel implements BlockStore, DependentViews {
   @Override
   public BlockFinder.Found findRecent(SealedBlock block) {
     meanwhile();
-    int visible = lagging ? 0 : copies;
+    int visible = lagging ? 0 : copies - mergedCopies;
     trace.add("finds " + visible);
     return new BlockFinder.Found(visible, 0);
   }
@@ -200,7 +225,7 @@ final class ServerModel implements BlockStore, DependentViews {
   @Override
   public void repair(SealedBlock block) {
     meanwhile();
-    inView |= copies > 0 && !lagging;
+    inView |= copies > mergedCopies && !lagging;
   }
 
   @Override

@@ -88,6 +88,7 @@ class VerifyingInserterTest {
 
   @Test
   void verifiesTheOtherTokenAsWell() throws Exception {
+    table.facts = "plain";
     VerifyingInserter restored =
         new VerifyingInserter(
             table, NO_VIEWS, DeliveryMode.AT_LEAST_ONCE, block.sealedAtMillis() + 1);
@@ -98,6 +99,18 @@ class VerifyingInserterTest {
     assertThat(restored.insert(block)).isEqualTo(new Written());
 
     assertThat(table.tokens).endsWith(token + "-1", token + "-2");
+  }
+
+  @Test
+  void manyMergedBlocksOfARestoreNeedOneBackoff() throws Exception {
+    VerifyingInserter restored =
+        new VerifyingInserter(table, NO_VIEWS, DeliveryMode.EXACTLY_ONCE, Long.MAX_VALUE);
+    table.rows.addAll(Collections.nCopies(100, 0L));
+
+    assertThat(restored.insert(block)).isInstanceOf(Failed.class);
+    assertThat(restored.insert(block)).isEqualTo(new Written());
+    assertThat(restored.insert(ServerConnectionTest.block(2))).isEqualTo(new Written());
+    assertThat(table.tokens).hasSize(6);
   }
 
   @Test
@@ -178,7 +191,7 @@ class VerifyingInserterTest {
     inserter.insert(block);
     assertThat(inserter.insert(block)).isEqualTo(new Written());
 
-    assertThat(table.tokens.contains(token + "-1")).isEqualTo(getsNewToken);
+    assertThat(table.tokens.stream().anyMatch(sent -> !sent.equals(token))).isEqualTo(getsNewToken);
   }
 
   /** Returns the scripted outcomes, then success and all rows. */

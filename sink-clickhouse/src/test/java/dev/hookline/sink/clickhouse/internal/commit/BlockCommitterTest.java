@@ -19,7 +19,7 @@ import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.StubServer;
 import dev.hookline.sink.clickhouse.internal.client.TimeSource;
-import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
+import dev.hookline.sink.clickhouse.internal.files.CommitLog;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.apache.flink.api.common.JobID;
@@ -43,7 +44,7 @@ class BlockCommitterTest {
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
 
-  private static final BlockFileReader NO_FILES = new BlockFileReader(Optional.empty());
+  private final CommitLog log = new CommitLog(Optional.empty(), OptionalLong.empty());
 
   private final StubServer server = new StubServer();
   private final ServerConnection connection =
@@ -178,7 +179,8 @@ class BlockCommitterTest {
             },
             2);
 
-    new BlockCommitter(unused, NO_FILES, metrics.inserts(), uncommitted, 0).commit(List.of());
+    new BlockCommitter(unused, log, Optional.empty(), metrics.inserts(), uncommitted, 0)
+        .commit(List.of());
   }
 
   private BlockCommitter committer(long restoredAt) {
@@ -198,7 +200,8 @@ class BlockCommitterTest {
             metrics.inserts());
     return new BlockCommitter(
         new ParallelInserter(() -> inserter, 1),
-        NO_FILES,
+        log,
+        Optional.empty(),
         metrics.inserts(),
         uncommitted,
         restoredAt);

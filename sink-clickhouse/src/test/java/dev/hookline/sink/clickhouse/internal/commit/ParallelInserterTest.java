@@ -18,7 +18,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.RecordedMetrics;
 import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
 import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
-import dev.hookline.sink.clickhouse.internal.files.BlockFileReader;
+import dev.hookline.sink.clickhouse.internal.files.CommitLog;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -42,7 +43,7 @@ class ParallelInserterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "", null);
-  private static final BlockFileReader NO_FILES = new BlockFileReader(Optional.empty());
+  private final CommitLog log = new CommitLog(Optional.empty(), OptionalLong.empty());
   private static final long TIMEOUT_SECONDS = 300;
 
   private final List<SealedBlock> attempted = new CopyOnWriteArrayList<>();
@@ -66,7 +67,7 @@ class ParallelInserterTest {
               awaitBarrier(bothInFlight);
               return new Written();
             })
-        .insert(blocks, NO_FILES, written::add);
+        .insert(blocks, log, written::add);
 
     assertThat(written).containsExactlyInAnyOrderElementsOf(blocks);
     assertThat(attempted).hasSize(10);
@@ -76,7 +77,7 @@ class ParallelInserterTest {
   void oneConnectionKeepsTheOrderOfBlocks() throws Exception {
     List<PendingBlock> blocks = blocks(10);
 
-    inserter(1, block -> new Written()).insert(blocks, NO_FILES, written::add);
+    inserter(1, block -> new Written()).insert(blocks, log, written::add);
 
     assertThat(written).containsExactlyElementsOf(blocks);
   }
@@ -100,7 +101,7 @@ class ParallelInserterTest {
                           awaitIdle(rejectingThread);
                           return new Written();
                         })
-                    .insert(blocks, NO_FILES, written::add))
+                    .insert(blocks, log, written::add))
         .isInstanceOf(BlockNotWrittenException.class)
         .hasMessageContaining(blocks.get(0).token().toString());
     assertThat(written).as("the block that was being inserted").containsExactly(blocks.get(1));
@@ -126,7 +127,7 @@ class ParallelInserterTest {
     Thread task =
         new Thread(
             () -> {
-              assertThatThrownBy(() -> inserter.insert(blocks(4), NO_FILES, written::add))
+              assertThatThrownBy(() -> inserter.insert(blocks(4), log, written::add))
                   .isInstanceOf(InterruptedException.class);
               left.countDown();
             });
