@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.flink.api.common.RuntimeExecutionMode;
 import org.apache.flink.api.common.typeinfo.Types;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +28,11 @@ class BatchJobIT extends SinkJobRun {
   @ValueSource(booleans = {true, false})
   void aWriterThatRunsAgainAfterACommitFailsTheJobForGood(boolean hasDirectory) throws Exception {
     table.run("ALTER TABLE $t ADD CONSTRAINT small CHECK n < 300");
-    start(RuntimeExecutionMode.STREAMING, hasDirectory ? directory.toString() : "");
+    start(withRestarts(), RuntimeExecutionMode.STREAMING, hasDirectory ? directory.toString() : "");
 
-    assertThatThrownBy(this::finish).rootCause().hasMessageContaining("clean up the table");
+    assertThatThrownBy(this::finish)
+        .rootCause()
+        .hasMessageContainingAll("has restarted", "clean up the table");
     table.assertExact(300);
     if (hasDirectory) {
       try (Stream<Path> files = Files.walk(directory)) {
@@ -45,7 +48,7 @@ class BatchJobIT extends SinkJobRun {
   void aBatchJobSurvivesAFailureBeforeItsCommitAndOneOfItsCommitter() throws Exception {
     table.run("ALTER TABLE $t ADD CONSTRAINT small CHECK n < 300");
     FAILS.set(true);
-    start(RuntimeExecutionMode.BATCH, directory.toString());
+    start(withRestarts(), RuntimeExecutionMode.BATCH, directory.toString());
     await("a second commit").atMost(TIMEOUT).until(() -> counterTotal("blocksResent") > ROWS / 100);
     table.run("ALTER TABLE $t DROP CONSTRAINT small");
 
@@ -54,9 +57,18 @@ class BatchJobIT extends SinkJobRun {
     table.assertExact(ROWS);
   }
 
-  private void start(RuntimeExecutionMode mode, String blocksDirectory) throws Exception {
+  @Test
+  void theErrorOfAJobThatDoesNotRestartNamesTheCleanupToo() throws Exception {
+    table.run("ALTER TABLE $t ADD CONSTRAINT small CHECK n < 300");
+    start(new Configuration(), RuntimeExecutionMode.BATCH, directory.toString());
+
+    assertThatThrownBy(this::finish).rootCause().hasMessageContainingAll("small", "*.sql");
+  }
+
+  private void start(Configuration configuration, RuntimeExecutionMode mode, String blocksDirectory)
+      throws Exception {
     StreamExecutionEnvironment env =
-        StreamExecutionEnvironment.getExecutionEnvironment(withRestarts());
+        StreamExecutionEnvironment.getExecutionEnvironment(configuration);
     env.setRuntimeMode(mode).setParallelism(1);
     env.fromSequence(0, ROWS - 1)
         .map(

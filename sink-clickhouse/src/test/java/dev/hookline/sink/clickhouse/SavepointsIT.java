@@ -64,6 +64,24 @@ class SavepointsIT {
   }
 
   @Test
+  void aTrialOnAnExchangedTableLeavesTheFiles() throws Exception {
+    table.run("DROP VIEW $t_mv");
+    table.run("DROP VIEW $t_to_objects");
+    table.run("CREATE TABLE $t_other AS $t");
+    Checkpoint savepoint;
+    try (SinkHarness sink = SinkHarness.start(withFiles())) {
+      sink.write(0, 300);
+      savepoint = sink.barrier(1);
+    }
+
+    for (int exchanges = 0; exchanges < 2; exchanges++) {
+      table.run("EXCHANGE TABLES $t AND $t_other");
+      restore(withFiles(), savepoint);
+      assertThat(table.rows()).isEqualTo(300);
+    }
+  }
+
+  @Test
   void aMovedSavepointNeedsOneStep() throws Exception {
     Checkpoint savepoint = stop(withFiles());
     FileUtils.cleanDirectory(directory.toFile());

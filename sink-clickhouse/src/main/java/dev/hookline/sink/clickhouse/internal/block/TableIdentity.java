@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 /**
  * Identifies the table on one shard, so that a proof of a commit counts for no other table.
  *
- * @param id a hash of the table's name with its database's UUID, or of its Keeper path. It is the
- *     same on all replicas, and after EXCHANGE TABLES
+ * @param id a hash of the table's UUID, or of its Keeper path, which all replicas share
  * @param uuid changes when the table is created again, and may differ between replicas
  * @param serverStart at or shortly after the server's start, in epoch millis on its clock
  * @param serverClock returns the server's time in epoch millis, or a slightly earlier time

@@ -32,7 +32,6 @@ final class IdentityCheck {
   private static final String TABLE =
       """
       SELECT any(engine_full) AS definition, toString(any(uuid)) AS table_uuid,
-        (SELECT toString(any(uuid)) FROM system.databases WHERE name = {database:String}) AS database_uuid,
         toInt64(uptime()) * 1000 AS uptime_millis, toUnixTimestamp64Milli(now64(3)) AS now_millis
       FROM system.tables WHERE database = {database:String} AND name = {table:String}""";
 
@@ -121,8 +120,7 @@ final class IdentityCheck {
   private String location(GenericRecord table) throws QueryFailedException, InterruptedException {
     Matcher engine = KEEPER_PATH.matcher(table.getString("definition"));
     if (!engine.lookingAt()) {
-      return "the table %s in the database %s"
-          .formatted(target.table(), table.getString("database_uuid"));
+      return "the table " + table.getString("table_uuid");
     }
     String path = engine.group(1).replace("{uuid}", table.getString("table_uuid"));
     Matcher macro = MACRO.matcher(path);

@@ -94,7 +94,9 @@ record ServerInfo(String version, Map<String, Setting> settings) {
               if (setting != null && !setting.value().equals(value)) {
                 problems.add(
                     ("the user's profile sets '%1$s' to %2$s, but %3$s: ALTER SETTINGS PROFILE …"
-                            + " MODIFY SETTINGS %1$s = %4$s")
+                            + (value.isEmpty()
+                                ? " DROP SETTINGS %1$s"
+                                : " MODIFY SETTINGS %1$s = %4$s"))
                         .formatted(name, setting.value(), ReservedSettings.reason(name), value));
               }
             });

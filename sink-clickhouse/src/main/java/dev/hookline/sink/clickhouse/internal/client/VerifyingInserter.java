@@ -229,16 +229,16 @@ public final class VerifyingInserter {
       throws QueryFailedException, InterruptedException {
     String problem = "the server dropped " + block + " as a duplicate, but its rows are missing";
     attempts = attempts.afterMiss();
-    boolean mayBeMerged = mayBeRestored(block) && !state.plain();
+    boolean isRestored = mayBeRestored(block);
     if (attempts.misses() % MISSES_PER_TOKEN != 0) {
-      // A backoff for each of many merged blocks would exhaust the retry budget.
-      return mayBeMerged && hasWaitedForEarlierRun
+      // A backoff for each of many merged or deleted blocks would exhaust the retry budget.
+      return isRestored && hasWaitedForEarlierRun
           ? send(block)
           : new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException(problem));
     }
-    hasWaitedForEarlierRun |= mayBeMerged;
+    hasWaitedForEarlierRun |= isRestored;
     int number = attempts.misses() / MISSES_PER_TOKEN;
-    boolean isShared = !mayBeMerged && number <= SHARED_TOKENS;
+    boolean isShared = (state.plain() || !isRestored) && number <= SHARED_TOKENS;
     attempts = attempts.withSuffix(isShared ? number : UUID.randomUUID());
     LOG.warn("{}: resending it with token {}", problem, attempts.token());
     return send(block, /* isUnusedToken= */ !isShared);

@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.commit;
 
+import dev.hookline.sink.clickhouse.BlockNotWrittenException;
 import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.check.ShardConnections;
@@ -115,6 +116,14 @@ public final class BlockCommitter implements Committer<PendingBlock> {
         log.flush();
       }
       blocks.forEach(block -> uncommitted.committed(block.token()));
+    } catch (BlockNotWrittenException e) {
+      // Unless Flink restarts the job, this is the only error that the user sees.
+      throw guard
+          .map(
+              ofJob ->
+                  new BlockNotWrittenException(
+                      e.getMessage() + ". " + ofJob.cleanup(), e.code(), e))
+          .orElse(e);
     } finally {
       uncommitted.commitEnded();
     }

@@ -11,17 +11,18 @@ import dev.hookline.sink.clickhouse.internal.files.ReceiptStore.Receipt;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.flink.core.fs.Path;
 import org.slf4j.Logger;
@@ -51,6 +52,9 @@ public final class CommitLog {
    */
   private static final int RECENT_COMMITS = 16;
 
+  /** A block that was sealed this long after the task's start is certainly not a restored one. */
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
+
   /** Inserts a block, and returns when it is in the table. */
   @FunctionalInterface
   public interface Insert {
@@ -63,6 +67,10 @@ public final class CommitLog {
   private final Optional<ReceiptStore> receipts;
   private final Deque<List<Receipt>> unsaved = new ArrayDeque<>();
   private final long createdAtMillis = System.currentTimeMillis();
+
+  /** The directories in which the current commit has a skipped file, or one of another job. */
+  private final Set<Path> keptDirectories = ConcurrentHashMap.newKeySet();
+
   private volatile List<TableIdentity> tables = List.of();
   private volatile Map<String, List<Receipt>> restoredReceipts = Map.of();
 
@@ -82,9 +90,13 @@ public final class CommitLog {
     return restoredCheckpoint.isPresent();
   }
 
-  /** Sets the table of each shard, before the first {@link #commit}. */
+  /**
+   * Sets the table of each shard, before the first {@link #commit}. Further calls change nothing.
+   */
   public void connected(List<TableIdentity> tables) {
-    this.tables = tables;
+    if (this.tables.isEmpty()) {
+      this.tables = tables;
+    }
   }
 
   /** Starts the commit of one checkpoint's blocks. */
@@ -130,7 +142,7 @@ public final class CommitLog {
     } catch (BlockNotWrittenException e) {
       if (e.code() != ServerConnection.INCORRECT_DATA || skipFile(block).isEmpty()) {
         throw e;
-      } else if (!isSkipped(block)) {
+      } else if (!skipIfRequested(block)) {
         throw new BlockNotWrittenException(e.getMessage() + howToSkip(block), e.code(), e);
       }
     }
@@ -142,17 +154,18 @@ public final class CommitLog {
    */
   public void end(Collection<PendingBlock> committed) throws IOException {
     Map<Path, Long> lastNumbers = new HashMap<>();
-    Set<Path> foreign = new HashSet<>();
+
     for (PendingBlock block : committed) {
       if (block instanceof BlockFile file) {
         Entry entry = entry(file);
         lastNumbers.merge(entry.path().getParent(), entry.number(), Math::max);
         if (!ownsFile(file)) {
-          foreign.add(entry.path().getParent());
+          keptDirectories.add(entry.path().getParent());
         }
       }
     }
-    lastNumbers.keySet().removeAll(foreign);
+    lastNumbers.keySet().removeAll(keptDirectories);
+    keptDirectories.clear();
     for (Map.Entry<Path, Long> last : lastNumbers.entrySet()) {
       new AttemptDirectory(last.getKey()).markCommitted(last.getValue());
     }
@@ -192,7 +205,7 @@ public final class CommitLog {
       // A marker is written before its files are deleted, so looking for the file first and the
       // marker second cannot miss both.
       boolean isMarked = new AttemptDirectory(path.getParent()).isCommitted(entry(file).number());
-      if ((isMarked && isForThisTable(file)) || isSkipped(file)) {
+      if ((isMarked && isForThisTable(file)) || skipIfRequested(file)) {
         return Optional.empty();
       }
       String cause =
@@ -223,13 +236,16 @@ public final class CommitLog {
    */
   private boolean ownsFile(PendingBlock block) {
     return block instanceof BlockFile file
-        && isForThisTable(file)
+
+        // The table may have been exchanged since this job's writer read its id.
+        && (isForThisTable(file)
+            || file.sealedAtMillis() > createdAtMillis + MAX_CLOCK_SKEW.toMillis())
         && root.equals(Optional.of(rootOf(file)))
         && tables.stream().anyMatch(table -> table.shard().sharesUrlWith(file.shard()));
   }
 
   /** A forgotten file must not skip the blocks that were sealed after it. */
-  private boolean isSkipped(PendingBlock block) throws IOException {
+  private boolean skipIfRequested(PendingBlock block) throws IOException {
     Path file = skipFile(block).orElse(null);
     if (file == null
         || !file.getFileSystem().exists(file)
@@ -238,6 +254,9 @@ public final class CommitLog {
       return false;
     }
     LOG.warn("block {} cannot be sent, and is skipped because of {}", block.token(), file);
+    if (block instanceof BlockFile skipped) {
+      keptDirectories.add(new Path(skipped.path()).getParent());
+    }
     return true;
   }
 

@@ -31,6 +31,7 @@ public final class RerunGuard {
   private static final int TOKENS_PER_STATEMENT = 5000;
 
   private final Optional<Path> directory;
+  private final String job;
   private final TargetTable table;
   private final long submittedAtMillis;
   private final String subtask;
@@ -48,11 +49,8 @@ public final class RerunGuard {
       long submittedAtMillis,
       InitContext context,
       MetricGroup operator) {
-    this.directory =
-        root.map(
-            path ->
-                new RecordDirectory(path)
-                    .resolve(submittedAtMillis, context.getJobInfo().getJobId().toString()));
+    this.job = context.getJobInfo().getJobId().toString();
+    this.directory = root.map(path -> new RecordDirectory(path).resolve(submittedAtMillis, job));
     this.table = table;
     this.submittedAtMillis = submittedAtMillis;
     this.subtask =
@@ -67,16 +65,14 @@ public final class RerunGuard {
   public void beforeWriting() throws IOException {
     if (directory.isEmpty()) {
       if (attempt > 0) {
-        throw failure(
-            "delete the rows whose UUIDv7ToDateTime(ingest_block) is after %s, if no other job has written any. Set execution.checkpointing.dir or blocksDirectory, so that the sink records what it has inserted"
-                .formatted(Instant.ofEpochMilli(submittedAtMillis)));
+        throw rerun();
       }
       return;
     }
     String started = subtask + "started";
     List<String> files = list();
     if (files.contains(started) && files.stream().anyMatch(name -> name.endsWith(CLEANUP))) {
-      throw failureWithStatements();
+      throw rerun();
     }
     AttemptDirectory.create(new Path(directory.get(), started), new byte[0]);
   }
@@ -105,8 +101,27 @@ public final class RerunGuard {
         .anyMatch(
             name ->
                 name.startsWith(subtask) && name.endsWith(CLEANUP) && !ownFiles.contains(name))) {
-      throw failureWithStatements();
+      throw rerun();
     }
+  }
+
+  /** Says how to remove the rows of a job that has failed. */
+  public String cleanup() {
+    String withoutDirectory =
+        "delete the rows whose UUIDv7ToDateTime(ingest_block) is after %s, if no other job has written any (with execution.checkpointing.dir or blocksDirectory, the sink lists its blocks)"
+            .formatted(Instant.ofEpochMilli(submittedAtMillis));
+    return "Before you submit the job again, clean up the table: %s. Repeat that with the name of each view's target table that has ingest_block. For a Distributed table, put in the name of its local table, on each shard. Do the same for every other sink of this job."
+        .formatted(
+            directory
+                .map(path -> "run the DELETE statements in " + ofAllTables(path) + "/*" + CLEANUP)
+                .orElse(withoutDirectory));
+  }
+
+  /**
+   * Returns a glob, because the first sink that fails ends the job before the others can report.
+   */
+  private String ofAllTables(Path own) {
+    return own.getParent().getParent().getParent() + "/*/commits/*_" + job;
   }
 
   private List<String> list() throws IOException {
@@ -115,15 +130,10 @@ public final class RerunGuard {
         .toList();
   }
 
-  private SuppressRestartsException failureWithStatements() {
-    return failure(
-        "run the DELETE statements in %s/*%s".formatted(directory.orElseThrow(), CLEANUP));
-  }
-
-  private SuppressRestartsException failure(String cleanup) {
+  private SuppressRestartsException rerun() {
     return new SuppressRestartsException(
         new IOException(
-            "the job takes no checkpoints and has restarted, so it would write the rows twice that %s may already have. Before you run it again, clean up the table (on each shard) and each view's target table that has ingest_block: %s"
-                .formatted(table, cleanup)));
+            "the job takes no checkpoints and has restarted, so it could write rows into %s twice. %s"
+                .formatted(table, cleanup())));
   }
 }

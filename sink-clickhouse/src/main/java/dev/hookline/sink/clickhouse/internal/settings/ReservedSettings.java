@@ -19,6 +19,7 @@ public final class ReservedSettings {
   private static final String ONE_BLOCK =
       "an insert that is split into several blocks cannot be retried exactly";
   private static final String NO_SILENT_LOSS = "it could drop rows or columns silently";
+  private static final String SEARCH = "the server would reject the search for a block";
   private static final String SYNCHRONOUS = "success must mean that the rows are in the table";
 
   private static final Map<String, String> SENT =
@@ -48,6 +49,8 @@ public final class ReservedSettings {
           Map.entry("input_format_with_types_use_header", "1"),
           Map.entry("input_format_binary_decode_types_in_binary_format", "0"),
           Map.entry("readonly", "0"),
+          Map.entry("force_data_skipping_indices", ""),
+          Map.entry("force_optimize_projection_name", ""),
           Map.entry("timeout_overflow_mode", "throw"),
           Map.entry("group_by_overflow_mode", "throw"));
 
@@ -125,6 +128,8 @@ public final class ReservedSettings {
           Map.entry("user", "use user()"),
           Map.entry("password", "use password()"),
           Map.entry("readonly", "the sink inserts"),
+          Map.entry("force_data_skipping_indices", SEARCH),
+          Map.entry("force_optimize_projection_name", SEARCH),
           Map.entry("dialect", "the sink writes the statement"),
           Map.entry("session_id", "inserts of one session wait for each other"),
           Map.entry("decompress", "the sink sends LZ4 frames"));
