@@ -2,6 +2,7 @@ package dev.hookline.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,7 +29,7 @@ public record CommandRun(int exitCode, String out, String err) {
 
   /** Runs the command in this process, on the packaged distribution and this environment. */
   public static CommandRun ofDistribution(Path home, String... arguments) {
-    return run(home, Path.of(System.getProperty("hookline.dist")), System.getenv(), arguments);
+    return run(home, Checkout.dist(), System.getenv(), arguments);
   }
 
   public static CommandRun of(Path home, Map<String, String> environment, String... arguments) {
@@ -41,7 +42,7 @@ public record CommandRun(int exitCode, String out, String err) {
       Path home, Path dist, Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Path root = Path.of(System.getProperty("hookline.root"));
+    Path root = Checkout.root();
     int exitCode =
         HooklineMain.run(
             new CliContext(
@@ -67,8 +68,8 @@ public record CommandRun(int exitCode, String out, String err) {
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Dhookline.root=" + System.getProperty("hookline.root"),
-                "-Dhookline.dist=" + System.getProperty("hookline.dist"),
+                "-Dhookline.root=" + Checkout.root(),
+                "-Dhookline.dist=" + Checkout.dist(),
                 "-cp",
                 System.getProperty("java.class.path"),
                 HooklineMain.class.getName()),

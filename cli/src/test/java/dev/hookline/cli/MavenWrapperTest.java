@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.process.Executables;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class MavenWrapperTest {
       zip.putNextEntry(new ZipEntry("maven/bin/mvn"));
       zip.write("#!/bin/sh\necho Maven runs\n".getBytes(UTF_8));
     }
-    Files.copy(Path.of(System.getProperty("hookline.root"), "mvnw"), home.resolve("mvnw"));
+    Files.copy(Checkout.root().resolve("mvnw"), home.resolve("mvnw"));
     Files.writeString(
         Files.createDirectories(home.resolve(".mvn/wrapper")).resolve("maven-wrapper.properties"),
         "distributionUrl=" + archive.toUri() + "\n");

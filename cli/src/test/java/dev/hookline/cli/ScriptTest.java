@@ -3,6 +3,7 @@ package dev.hookline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class ScriptTest {
     Files.createDirectories(root.resolve("dev/lint"));
     for (String script : List.of("hookline", "dev/checkout-commands", "dev/run-tests")) {
       Files.copy(
-          Path.of(System.getProperty("hookline.root"), script),
+          Checkout.root().resolve(script),
           root.resolve(script),
           StandardCopyOption.COPY_ATTRIBUTES);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -53,7 +54,7 @@ class TerminalTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-Dfile.encoding=UTF-8",
-                "-Dlog4j2.configurationFile=" + Path.of(System.getProperty("hookline.root"), file),
+                "-Dlog4j2.configurationFile=" + Checkout.root().resolve(file),
                 "-cp",
                 System.getProperty("java.class.path"),
                 LogOnce.class.getName())

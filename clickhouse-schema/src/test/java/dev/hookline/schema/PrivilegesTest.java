@@ -24,8 +24,7 @@ class PrivilegesTest {
 
   @Test
   void theGuideGrantsEachSystemTableThatTheMigrationsGrant() throws IOException {
-    String guide =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/install/servers.md"));
+    String guide = Files.readString(Checkout.root().resolve("docs/install/servers.md"));
 
     assertThat(systemGrants(guide))
         .hasSameElementsAs(systemGrants(statements(Schema.pipeline().migrations())));
@@ -35,7 +34,7 @@ class PrivilegesTest {
   @Test
   void eachSystemTableThatTheCodeReadsIsGranted() throws IOException {
     Pattern query = Pattern.compile("(?:FROM|JOIN) (system\\.\\w+)");
-    Path root = Path.of(System.getProperty("hookline.root"));
+    Path root = Checkout.root();
     Set<String> needed = new TreeSet<>();
     for (Path file : Checkout.filesOfAllModules("src/main")) {
       if (root.relativize(file).toString().matches("(?!dev/|chaos-tests/).*\\.(java|sql)")) {
@@ -63,7 +62,7 @@ class PrivilegesTest {
 
   @Test
   void anUpgradeLeavesTheSameSettingsAndGrantsAsTheBaseline() throws IOException {
-    Path frozen = Path.of(System.getProperty("hookline.root"), "dev/releases/0.4.0/users.sql");
+    Path frozen = Checkout.root().resolve("dev/releases/0.4.0/users.sql");
     Migration released = Migration.of("V002__users.sql", Files.readString(frozen));
     List<Integer> allApplied = IntStream.rangeClosed(1, 43).boxed().toList();
     Map<Boolean, List<Migration>> isBaseline =

@@ -7,6 +7,7 @@ import dev.hookline.standalone.servers.MissingPrerequisiteException;
 import dev.hookline.standalone.servers.debian.DebianPackage;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Executables;
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ class AlertRulesTest {
   void promtoolSucceeds(String command, String subject, String file) {
     try (ChildProcess promtool =
         ChildProcess.builder("promtool", List.of(promtool().toString(), command, subject, file))
-            .workingDirectory(Path.of(System.getProperty("hookline.root"), "deploy/prometheus"))
+            .workingDirectory(Checkout.root().resolve("deploy/prometheus"))
             .log(folder.resolve("promtool.log"))
             .start()) {
       assertThat(promtool.awaitExit(Duration.ofMinutes(2))).as("promtool exits").isTrue();

@@ -8,10 +8,10 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class JobConfigTest {
   void theShippedFileUsesTheDefaults() {
     JobConfig shipped =
         Settings.load(
-            Path.of(System.getProperty("hookline.root"), "conf", "job.yaml"),
+            Checkout.root().resolve("conf/job.yaml"),
             JobConfig.class,
             Map.of("HOOKLINE_JOB_PASSWORD", "sesame"));
     assertThat(shipped).isEqualTo(config("dedup", Map.of()));

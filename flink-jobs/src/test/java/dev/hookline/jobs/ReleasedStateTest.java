@@ -2,6 +2,7 @@ package dev.hookline.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class ReleasedStateTest {
   private static final Path SOURCES =
-      Path.of(System.getProperty("hookline.root"), "flink-jobs/src/main/java/dev/hookline/jobs");
+      Checkout.root().resolve("flink-jobs/src/main/java/dev/hookline/jobs");
 
   @ParameterizedTest
   @CsvSource({

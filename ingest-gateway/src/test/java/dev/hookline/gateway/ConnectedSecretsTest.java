@@ -7,6 +7,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +87,7 @@ class ConnectedSecretsTest {
   }
 
   private List<Secret> secrets(String org, String source) {
-    Path demo = Path.of(System.getProperty("hookline.root"), "conf", "demo.yaml");
+    Path demo = Checkout.root().resolve("conf/demo.yaml");
     return GatewayMain.load(demo, Map.of(ConnectionStore.VARIABLE, directory.toString()))
         .organisations()
         .get(org)

@@ -11,6 +11,7 @@ import dev.hookline.config.Size;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -145,7 +146,7 @@ class GatewayConfigTest {
 
   @Test
   void loadsTheDemoFile() {
-    Path file = Path.of(System.getProperty("hookline.root"), "conf", "demo.yaml");
+    Path file = Checkout.root().resolve("conf/demo.yaml");
     GatewayConfig config =
         Settings.load(file, GatewayConfig.class, Map.of("HOOKLINE_REDIS_PASSWORD", "unused"));
     assertThat(config.listen()).isEqualTo(InetSocketAddress.createUnresolved("127.0.0.1", 8080));

@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which tasks run. Without the writer's password, each one fails before its first request. */
 class ConnectionTaskManagerTest {
 
-  private static final Path SETTINGS =
-      Path.of(System.getProperty("hookline.root"), "conf/worker.yaml");
+  private static final Path SETTINGS = Checkout.root().resolve("conf/worker.yaml");
   private static final String WEBHOOK = "webhook: {secrets: [s], url: 'https://hooks.example'}\n";
   private static final String API = "api: {token: t}\n";
 

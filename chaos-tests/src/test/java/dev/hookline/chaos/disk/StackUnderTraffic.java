@@ -19,6 +19,7 @@ import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.simulator.traffic.Traffic;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class StackUnderTraffic implements AutoCloseable {
     disk = new LoopDisk(work);
     home = Files.createDirectories(disk.root.resolve("home"));
     history = new HistoryLog(work.resolve("history.jsonl"));
-    RunningStack.execute(home, "cp", "-r", System.getProperty("hookline.root") + "/conf", ".");
+    RunningStack.execute(home, "cp", "-r", Checkout.root() + "/conf", ".");
     String demo = Files.readString(home.resolve("conf/demo.yaml"));
     StringBuilder settings = new StringBuilder(demo.substring(0, demo.indexOf("demo: true")));
     settings.append("organisations:\n");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.config.DurableFile;
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -53,7 +54,7 @@ class SyncedFilesIT {
         "FLINK_CONF_DIR=conf",
         "HOOKLINE_RESTORE_FROM=" + restoreFrom,
         "bash",
-        System.getProperty("hookline.root") + "/deploy/docker/flink/start-jobmanager",
+        Checkout.root() + "/deploy/docker/flink/start-jobmanager",
         disk.root.resolve("state").toString(),
         "-Xmx1m",
         "--");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * </ul>
  */
 final class GuideShell implements AutoCloseable {
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
 
   private static final Pattern STEP =
       Pattern.compile(

@@ -11,6 +11,7 @@ import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.CondaProgram;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The Helm chart, as far as no cluster is needed. */
 class ChartTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final String CHART = ROOT.resolve("deploy/helm/hookline").toString();
   private static final String EXAMPLE =
       "--values=" + ROOT.resolve("deploy/helm/example-values.yaml");

@@ -13,6 +13,7 @@ import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.servers.redis.RedisServer;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ final class ExternalServers implements AutoCloseable {
 
     int listener = LoopbackPort.free();
     int advertised = expose(listener);
-    Path lib = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
+    Path lib = Checkout.dist().resolve("lib/kafka");
     open(KafkaBroker.builder(lib, directory).proxied(listener, advertised).proxyHost(host).start());
     values.put("kafka", Map.of("bootstrapServers", host + ":" + advertised));
 

@@ -24,6 +24,7 @@ import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
     disabledReason = "needs a cluster: ./hookline test --kubernetes")
 class KubernetesIT {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final Path LOGS = ROOT.resolve("chaos-tests/target/kubernetes");
   private static final Duration TIMEOUT = Duration.ofMinutes(8);
   private static final double DELIVERIES_PER_SECOND = 10;

@@ -7,9 +7,9 @@ import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.ClaimsAreTrue;
 import dev.hookline.chaos.checker.StallIsReported;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -45,8 +45,7 @@ class MutantsTest {
 
   @Test
   void theDocsListExactlyTheseMutants() throws IOException {
-    String document =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "chaos-tests/README.md"));
+    String document = Files.readString(Checkout.root().resolve("chaos-tests/README.md"));
     List<String> listed =
         Pattern.compile(
                 "^\\| `([a-z0-9-]+)` \\|.*\\| ([A-Za-z]+(?:, [A-Za-z]+)*) \\|$", Pattern.MULTILINE)

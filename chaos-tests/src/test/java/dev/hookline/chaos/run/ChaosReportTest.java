@@ -12,8 +12,8 @@ import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class ChaosReportTest {
 
-  private final ChaosReport report =
-      new ChaosReport(7, Path.of(System.getProperty("hookline.root")));
+  private final ChaosReport report = new ChaosReport(7, Checkout.root());
 
   private static ScheduleResult result(
       long seed, boolean tookEffect, List<Violation> violations, List<String> inconclusive) {

@@ -9,6 +9,7 @@ import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 /** Builds and runs the schedules of the tests. Each has one short fault of each given kind. */
 final class ShortSchedules {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final Duration FIRST_FAULT_DELAY = Duration.ofSeconds(4);
   private static final double DURATION_FRACTION = 0.2;
   private static final int MAX_CONCURRENT = 3;
@@ -109,7 +110,7 @@ final class ShortSchedules {
             kinds,
             /* hosts= */ PrivateNetwork.isEntered(),
             ROOT,
-            Path.of(System.getProperty("hookline.dist")),
+            Checkout.dist(),
             ROOT.resolve("chaos-tests/target/chaos"));
     return new ChaosRun(settings, seed -> schedule, ShortSchedules::print).run(report -> {});
   }

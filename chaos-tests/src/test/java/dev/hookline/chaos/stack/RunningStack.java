@@ -16,6 +16,7 @@ import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.RecoveryState;
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,7 +97,7 @@ public final class RunningStack implements AutoCloseable {
         "-Xmx256m",
         QUICK_START,
         "-Dhookline.root=" + directory,
-        "-Dhookline.dist=" + System.getProperty("hookline.dist"),
+        "-Dhookline.dist=" + Checkout.dist(),
         "-cp",
         classPath,
         HooklineMain.class.getName());

@@ -29,6 +29,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.supervisor.LocalJob;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -63,10 +64,7 @@ class ReleaseRecorder {
 
   /** Adds the built command's plugins, so that the stack has all schemas of the build. */
   static final String CLASS_PATH =
-      RunningStack.CLASS_PATH
-          + File.pathSeparator
-          + System.getProperty("hookline.dist")
-          + "/lib/cli/*";
+      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/cli/*";
 
   /** ClickHouse does not list the columns of a view with parameters, but its comment has a call. */
   private static final String CALLS_OF_VIEWS =
@@ -91,7 +89,7 @@ class ReleaseRecorder {
     Path home = Files.createDirectories(work.resolve("run"));
     Path fixture = Files.createDirectories(work.resolve("fixture"));
     List<Delivery> deliveries = simulate();
-    execute(home, "cp", "-r", System.getProperty("hookline.root") + "/conf", "conf");
+    execute(home, "cp", "-r", Checkout.root() + "/conf", "conf");
     replace(
         home.resolve("conf/job.yaml"),
         "\nkafka:\n",

@@ -11,6 +11,7 @@ import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
 import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,7 @@ class ChaosWorkloadTest {
   }
 
   private static Path root() {
-    return Path.of(System.getProperty("hookline.root"));
+    return Checkout.root();
   }
 
   @Test

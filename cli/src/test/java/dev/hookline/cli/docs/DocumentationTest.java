@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the pages, headings and tests exist that the documents and the product name. */
 class DocumentationTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
 
   /** The pipeline's pages may point to this folder, although it can be deleted. */
   private static final Path APPLICATION = ROOT.resolve("delivery-metrics").normalize();

@@ -3,9 +3,9 @@ package dev.hookline.cli.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,9 +15,7 @@ class TopicsDocTest {
 
   @Test
   void thePageHasTheTopicsOfTheContract() throws IOException {
-    assertThat(
-            Files.readString(
-                Path.of(System.getProperty("hookline.root"), "docs/install/servers.md")))
+    assertThat(Files.readString(Checkout.root().resolve("docs/install/servers.md")))
         .contains(
             "| | `" + Topics.WEBHOOK_EVENTS + "` | `" + Topics.WEBHOOK_EVENTS_DLQ + "` |\n",
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),

@@ -15,6 +15,7 @@ import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.status.Status;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.nio.file.Files;
@@ -131,9 +132,7 @@ class InstallationMigratorIT {
         .isZero();
     for (String deployment :
         List.of("docker-compose.yml", "deploy/helm/hookline/templates/migrate.yaml")) {
-      assertThat(Path.of(System.getProperty("hookline.root"), deployment))
-          .content()
-          .contains("--ignore-table-errors]");
+      assertThat(Checkout.root().resolve(deployment)).content().contains("--ignore-table-errors]");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.cli.installation;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -7,8 +8,7 @@ import java.util.Map;
 public final class Installations {
 
   /** The file for docker-compose, which takes every address from the environment. */
-  public static final Path FILE =
-      Path.of(System.getProperty("hookline.root"), "conf", "compose.yaml");
+  public static final Path FILE = Checkout.root().resolve("conf/compose.yaml");
 
   private Installations() {}
 

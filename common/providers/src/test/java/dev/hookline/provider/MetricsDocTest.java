@@ -6,6 +6,7 @@ import dev.hookline.provider.github.GitHubEntities;
 import dev.hookline.provider.github.GitHubEventTimes;
 import dev.hookline.provider.jira.JiraEntities;
 import dev.hookline.provider.jira.JiraEventTimes;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the tables of docs/reference/events.md with the code. */
 class MetricsDocTest {
 
-  private static final Path DOCS = Path.of(System.getProperty("hookline.root", ".."), "docs");
+  private static final Path DOCS = Checkout.root().resolve("docs");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   @Test

@@ -8,6 +8,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.json.FieldReader;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,8 +121,7 @@ class ProvidersTest {
   @ParameterizedTest
   @MethodSource("all")
   void hasASectionWithItsUrlInTheDocs(Provider provider) throws IOException {
-    Path page =
-        Path.of(System.getProperty("hookline.root", "..")).resolve("docs/connect/webhooks.md");
+    Path page = Checkout.root().resolve("docs/connect/webhooks.md");
 
     assertThat(List.of(Files.readString(page).split("\n## ")))
         .as("docs/connect/webhooks.md needs a section that says how to set up %s", provider.name())

@@ -2,6 +2,7 @@ package dev.hookline.facts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +19,7 @@ class CasesTest {
 
   static List<String> cases() throws IOException {
     try (Stream<Path> files =
-        Files.list(
-            Path.of(
-                System.getProperty("hookline.root"),
-                "delivery-metrics/facts/src/test/resources/cases"))) {
+        Files.list(Checkout.root().resolve("delivery-metrics/facts/src/test/resources/cases"))) {
       return files
           .map(file -> file.getFileName().toString().replace(".json", ""))
           .sorted()

@@ -13,6 +13,7 @@ import dev.hookline.facts.row.PullRequestFact;
 import dev.hookline.facts.row.WorkflowJobFact;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,9 +43,7 @@ class DemoStoryTest {
   static void compute() throws IOException {
     webhooks = new AcmeHistory(MONDAY).until(WEEK_END);
     Path catalog =
-        Path.of(
-            System.getProperty("hookline.root"),
-            "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
+        Checkout.root().resolve("delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
     List<Delivery> deliveries =
         webhooks.stream()
             .map(

@@ -8,6 +8,7 @@ import dev.hookline.facts.row.ChangeFact;
 import dev.hookline.facts.row.PullRequestFact;
 import dev.hookline.model.Account;
 import dev.hookline.model.ModelObject;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class RealHistoriesTest {
   void findsTheDeploymentsThatGitFindsInAnyOrder(String name) throws IOException {
     Path folder =
         Path.of(
-            System.getProperty("hookline.root"),
+            Checkout.root().toString(),
             "delivery-metrics/facts/src/test/resources/histories",
             name);
     Path file = folder.resolve("catalog.yaml");

@@ -10,6 +10,7 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.EventLoader;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -41,8 +42,7 @@ public final class TestObjects {
   public static final Instant NOW = Instant.parse("2027-01-01T00:00:00Z");
 
   private static final Path MIGRATIONS =
-      Path.of(
-          System.getProperty("hookline.root"), "clickhouse-schema/src/main/resources/migrations");
+      Checkout.root().resolve("clickhouse-schema/src/main/resources/migrations");
   private static final Pattern TABLE =
       Pattern.compile(
           "(?m)^(?:CREATE|ALTER) TABLE [^.]*\\.(\\w+)$[^$]*?^(?: +MODIFY )?ORDER BY \\(?([^)\\n]*)");

@@ -22,6 +22,7 @@ import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -315,9 +316,8 @@ class GitLabImportIT {
   void theFakeServerHasOnlyFieldsThatGitLabHasAndThatTheQueriesSelect() throws IOException {
     String fields =
         Files.readString(
-            Path.of(
-                System.getProperty("hookline.root"),
-                "delivery-metrics/importer/src/test/resources/gitlab-fields.txt"));
+            Checkout.root()
+                .resolve("delivery-metrics/importer/src/test/resources/gitlab-fields.txt"));
     assertThat(SERVED_FIELDS)
         .hasSizeGreaterThan(100)
         .isSubsetOf(PathTree.paths(fields.replaceAll("(?m)^(#.*)?\n", "")));

@@ -20,6 +20,7 @@ import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,9 +51,7 @@ class ImportCasesIT {
 
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Path CASES =
-      Path.of(
-          System.getProperty("hookline.root"),
-          "delivery-metrics/importer/src/test/resources/cases");
+      Checkout.root().resolve("delivery-metrics/importer/src/test/resources/cases");
   private static final Map<String, List<String>> SKIPPED = new HashMap<>();
 
   @TempDir private static Path directory;

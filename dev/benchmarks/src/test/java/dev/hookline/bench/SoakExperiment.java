@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Test;
  * checkpoint does.
  */
 class SoakExperiment {
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
-  private static final Path DIST = Path.of(System.getProperty("hookline.dist"));
+  private static final Path ROOT = Path.of(System.getProperty("hookline.root", "../.."));
+  private static final Path DIST =
+      Path.of(System.getProperty("hookline.dist", "../../target/dist"));
   private static final Path HOME = ROOT.resolve("target/soak");
   private static final int CHECKPOINTS = 20_000;
   private static final int ROUNDS = 20;

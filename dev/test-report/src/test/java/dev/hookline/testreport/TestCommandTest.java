@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("bulk")
 class TestCommandTest {
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT =
+      Path.of(System.getProperty("hookline.root", "../..")).toAbsolutePath();
   private static final String TESTS =
       """
       package dev.hookline.shop;

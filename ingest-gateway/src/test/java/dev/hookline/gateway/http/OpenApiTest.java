@@ -15,6 +15,7 @@ import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -56,7 +57,7 @@ class OpenApiTest {
 
   @BeforeEach
   void start() throws IOException {
-    Path file = Path.of(System.getProperty("hookline.root"), "docs/reference/openapi.yaml");
+    Path file = Checkout.root().resolve("docs/reference/openapi.yaml");
     description = new YAMLMapper().readTree(file.toFile());
     GatewayConfig config =
         Settings.of(

@@ -15,6 +15,7 @@ import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,7 +141,7 @@ class RefusalCounterTest {
 
   @Test
   void theWebPageAndTheDocsExplainEveryReason() throws IOException {
-    Path root = Path.of(System.getProperty("hookline.root"));
+    Path root = Checkout.root();
     String page = Files.readString(root.resolve("console/src/main/resources/web/refusals.js"));
     String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
 

@@ -25,6 +25,7 @@ import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,9 +78,7 @@ class SenderVectorsTest implements EventPublisher {
   @BeforeAll
   void start() throws IOException {
     Path directory =
-        Path.of(
-            System.getProperty("hookline.root"),
-            "ingest-gateway/src/test/resources/dev/hookline/gateway/http");
+        Checkout.root().resolve("ingest-gateway/src/test/resources/dev/hookline/gateway/http");
     for (String file : List.of("senders.json", "more-senders.json")) {
       JSON.readTree(directory.resolve(file).toFile()).get("vectors").forEach(vectors::add);
     }

@@ -2,6 +2,7 @@ package dev.hookline.gateway.testing;
 
 import dev.hookline.gateway.GatewayMain;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class GatewayUnderTest implements AutoCloseable {
     command.addAll(arguments);
     return new GatewayUnderTest(
         ChildProcess.builder(name, command)
-            .workingDirectory(Path.of(System.getProperty("hookline.root")))
+            .workingDirectory(Checkout.root())
             .log(directory.resolve(name + ".log"))
             .environment(env)
             .start());

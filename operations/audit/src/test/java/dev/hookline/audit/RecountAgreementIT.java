@@ -14,6 +14,7 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URI;
@@ -21,7 +22,6 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -193,9 +193,8 @@ class RecountAgreementIT {
   private static Map<String, Example> ownJiraBodies() throws IOException {
     Map<String, Example> bodies =
         Bodies.jiraBodies(
-            Path.of(
-                System.getProperty("hookline.root"),
-                "common/providers/src/test/resources/dev/hookline/provider/jira"));
+            Checkout.root()
+                .resolve("common/providers/src/test/resources/dev/hookline/provider/jira"));
     bodies.remove("issue_is_text.json");
     return bodies;
   }

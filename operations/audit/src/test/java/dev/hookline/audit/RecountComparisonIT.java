@@ -2,6 +2,7 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ class RecountComparisonIT extends RecountedTables {
   @Test
   void theDocumentedDeletionLeavesNoHourAndNoDifference() throws IOException {
     insertConsistentHours();
-    Path root = Path.of(System.getProperty("hookline.root"));
+    Path root = Checkout.root();
     String page = Files.readString(root.resolve("docs/operate/personal-data.md"));
     int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
     String statements = page.substring(start, page.indexOf(";\n```", start));

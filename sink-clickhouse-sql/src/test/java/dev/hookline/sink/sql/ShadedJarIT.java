@@ -3,6 +3,7 @@ package dev.hookline.sink.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ class ShadedJarIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final Path MODULE = ROOT.resolve("sink-clickhouse-sql");
   private static final Path JAR = MODULE.resolve("target/shaded/sink-clickhouse-sql.jar");
 

@@ -3,6 +3,7 @@ package dev.hookline.sink.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class SqlDocIT {
       new MiniClusterExtension(
           new MiniClusterResourceConfiguration.Builder().setNumberSlotsPerTaskManager(2).build());
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
 
   @ParameterizedTest
   @ValueSource(strings = {"streaming", "batch"})

@@ -7,6 +7,7 @@ import com.example.ClicksJob.Click;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -51,7 +52,7 @@ class SinkDocIT {
               .setNumberSlotsPerTaskManager(2)
               .build());
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final Path EXAMPLE = ROOT.resolve("sink-clickhouse/example");
   private static final Path JOB = EXAMPLE.resolve("src/main/java/com/example/ClicksJob.java");
   private static final Path SNIPPETS =

@@ -12,6 +12,7 @@ import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.worker.WorkerConfig;
@@ -40,7 +41,7 @@ public abstract class RuleFixture {
   protected static final ServersExtension STACK =
       ServersExtension.with(ServerType.POSTGRES, ServerType.KAFKA, ServerType.CLICKHOUSE);
 
-  protected static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  protected static final Path ROOT = Checkout.root();
   protected static final String VALID =
       """
       -- rule: mine

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.contract.Topics;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.kafka.KafkaCluster;
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The topics of three brokers, one of which is down. */
 class TopicSetupClusterIT {
 
-  private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
+  private static final Path LIB = Checkout.dist().resolve("lib/kafka");
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path directory;

@@ -11,6 +11,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Delivery;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -77,8 +78,7 @@ class ArgoCdRecipeIT {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/api/my-company/deployments", this::receive);
     server.start();
-    String page =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/connect/api.md"));
+    String page = Files.readString(Checkout.root().resolve("docs/connect/api.md"));
     int start = page.indexOf("service.webhook.hookline");
     String recipe = page.substring(start, page.indexOf("```", start));
     Files.writeString(

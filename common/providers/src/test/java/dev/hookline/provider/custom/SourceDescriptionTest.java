@@ -14,6 +14,7 @@ import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ class SourceDescriptionTest {
   @ParameterizedTest
   @MethodSource("shipped")
   void theDocsSayWhatAShippedDescriptionWasCheckedAgainst(String source) throws IOException {
-    Path root = Path.of(System.getProperty("hookline.root"));
+    Path root = Checkout.root();
 
     assertThat(Files.readString(root.resolve("docs/connect/custom-sources.md")))
         .contains("| `" + source.substring(CustomSources.PREFIX.length()) + "` |");

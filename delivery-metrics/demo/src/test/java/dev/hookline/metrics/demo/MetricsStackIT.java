@@ -22,6 +22,7 @@ import dev.hookline.simulator.system.ApiCommandRunner;
 import dev.hookline.simulator.system.StackUnderTest;
 import dev.hookline.simulator.system.TestDirectories;
 import dev.hookline.standalone.supervisor.StackDirectory;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.CondaProgram;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,8 +48,7 @@ import org.opentest4j.TestAbortedException;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MetricsStackIT {
 
-  private static final Path HOME =
-      Path.of(System.getProperty("hookline.root"), "target", "metrics-stack-it");
+  private static final Path HOME = Checkout.root().resolve("target/metrics-stack-it");
 
   @AutoClose private static Receiver receiver;
   private static GiteaServer gitea;

@@ -12,6 +12,7 @@ import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,9 +34,7 @@ class BrokenPayloadsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path JIRA_BODIES =
-      Path.of(
-          System.getProperty("hookline.root"),
-          "common/providers/src/test/resources/dev/hookline/provider/jira");
+      Checkout.root().resolve("common/providers/src/test/resources/dev/hookline/provider/jira");
   private static final Instant NOW = Instant.parse("2026-03-31T00:00:00Z");
 
   /** JSON in place of any value; an empty text removes the field. */

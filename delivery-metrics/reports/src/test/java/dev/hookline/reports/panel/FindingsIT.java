@@ -15,6 +15,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,9 +51,7 @@ class FindingsIT {
   @Test
   void theDemoHasItsStoryAndNothingElseOnEachDayOfTheWeek() {
     Path catalog =
-        Path.of(
-            System.getProperty("hookline.root"),
-            "delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
+        Checkout.root().resolve("delivery-metrics/demo/src/main/resources/demo-catalog.yaml");
     SimulatedDatabase database =
         new SimulatedDatabase(client)
             .applyCatalog("acme", CatalogDocument.load(catalog).json().toString());

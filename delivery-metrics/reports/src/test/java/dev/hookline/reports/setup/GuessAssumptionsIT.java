@@ -20,6 +20,7 @@ import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,7 +53,7 @@ class GuessAssumptionsIT {
         database.writer().text(insert, "TSV");
       }
     }
-    Path file = Path.of(System.getProperty("hookline.root"), FLUX_CASE);
+    Path file = Checkout.root().resolve(FLUX_CASE);
     EventLoader events = new EventLoader();
     int id = 0;
     for (JsonNode delivery : YAML.readTree(file.toFile()).path("deliveries")) {

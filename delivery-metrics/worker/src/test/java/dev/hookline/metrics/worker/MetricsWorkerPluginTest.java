@@ -3,6 +3,7 @@ package dev.hookline.metrics.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.worker.ApiConnection;
 import dev.hookline.worker.ScheduledTask;
 import dev.hookline.worker.WorkerConfig;
@@ -33,7 +34,7 @@ class MetricsWorkerPluginTest {
             .orElseThrow();
     WorkerConfig config =
         WorkerConfig.load(
-            Path.of(System.getProperty("hookline.root"), "conf/worker.yaml"),
+            Checkout.root().resolve("conf/worker.yaml"),
             Map.of("HOOKLINE_ANALYST_PASSWORD", "unused"));
 
     assertThat(WorkerPlugin.load().tasksOf(connection, config, () -> {}))

@@ -5,18 +5,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the sources of all modules, however deeply they are nested. */
+/** Finds the checkout, its build, and the sources of all modules. */
 public final class Checkout {
   private static final Pattern MODULE = Pattern.compile("<module>(.+)</module>");
 
   private Checkout() {}
 
+  /** Returns the absolute root. An IDE sets no property, and runs a test in or below the root. */
+  public static Path root() {
+    Path start = Path.of(System.getProperty("hookline.root", "")).toAbsolutePath();
+    return Stream.iterate(start, Objects::nonNull, Path::getParent)
+        .filter(directory -> Files.exists(directory.resolve("mvnw")))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    start
+                        + " is not in Hookline's checkout: run the test in its module's directory"));
+  }
+
+  /** Returns the directory with the jars of the processes, or says how to build it. */
+  public static Path dist() {
+    Path dist = root().resolve("target/dist");
+    if (!Files.isDirectory(dist.resolve("lib"))) {
+      throw new IllegalStateException(
+          "this test starts processes from " + dist + ": run ./hookline build first");
+    }
+    return dist;
+  }
+
   /** Lists the files under a directory, such as {@code src/main}, in every module. */
   public static List<Path> filesOfAllModules(String directory) throws IOException {
-    return filesBelow(Path.of(System.getProperty("hookline.root")), directory);
+    return filesBelow(root(), directory);
   }
 
   private static List<Path> filesBelow(Path module, String directory) throws IOException {

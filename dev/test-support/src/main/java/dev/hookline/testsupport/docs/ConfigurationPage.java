@@ -39,7 +39,7 @@ public final class ConfigurationPage {
   /** Like {@link #assertDocuments(String, Class)}, for another page of the repository. */
   public static void assertDocuments(String file, String heading, Class<? extends Record> type)
       throws IOException {
-    Path page = Path.of(System.getProperty("hookline.root"), file);
+    Path page = Checkout.root().resolve(file);
     String text = Files.readString(page);
     int start = text.indexOf("\n## " + heading + "\n");
     assertThat(start).as("section %s in %s", heading, page).isNotNegative();

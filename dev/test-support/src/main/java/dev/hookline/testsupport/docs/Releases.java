@@ -20,7 +20,7 @@ public record Releases(Path root) {
 
   /** Returns the releases of the checkout under test. */
   public static Releases ofCheckout() {
-    return new Releases(Path.of(System.getProperty("hookline.root")));
+    return new Releases(Checkout.root());
   }
 
   /**

@@ -5,11 +5,11 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.kafka.KafkaBroker;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.servers.redis.RedisServer;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -46,7 +46,8 @@ final class SharedServers {
   private ManagedService start(ServerType type) {
     deleteData(type); // may exist from a killed JVM with the same pid
     return switch (type) {
-      case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), directory).start();
+      case KAFKA ->
+          KafkaBroker.builder(Checkout.dist().resolve("lib").resolve("kafka"), directory).start();
       case REDIS -> RedisServer.start(directory);
       case POSTGRES -> PostgresServer.start(directory, 0, "", System.err::println);
       case CLICKHOUSE ->
@@ -55,15 +56,6 @@ final class SharedServers {
       case FLINK ->
           throw new IllegalArgumentException(type + " is not shared between test classes");
     };
-  }
-
-  private static Path dist() {
-    String dist = System.getProperty("hookline.dist");
-    if (dist == null) {
-      throw new StandaloneException(
-          "the system property hookline.dist is not set: run the tests with Maven");
-    }
-    return Path.of(dist);
   }
 
   /** Stops the servers and deletes their data, but not their logs. */

@@ -38,7 +38,8 @@ class FlinkLogTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-Dhookline.log=" + log,
-            "-Dlog4j2.configurationFile=" + Path.of(System.getProperty("hookline.root"), file),
+            "-Dlog4j2.configurationFile="
+                + Path.of(System.getProperty("hookline.root", "../.."), file),
             "-cp",
             System.getProperty("java.class.path"),
             LogAll.class.getName())

@@ -6,6 +6,7 @@ import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 class FlinkClusterIT {
-  private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "flink");
+  private static final Path LIB = Checkout.dist().resolve("lib/flink");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
@@ -39,9 +40,7 @@ class FlinkClusterIT {
     directory = new DataDirectory(temp.resolve("data"));
     written = temp.resolve("written.txt");
     Path source =
-        Path.of(
-            System.getProperty("hookline.root"),
-            "standalone/supervisor/src/test/resources/jobs/CountingJob.java");
+        Checkout.root().resolve("standalone/supervisor/src/test/resources/jobs/CountingJob.java");
     job =
         FlinkJob.of(JobJar.compile(source, LIB, temp.resolve("job")))
             .withArgs("--config", written.toString())

@@ -9,6 +9,7 @@ import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two JobManagers with ZooKeeper, as docs/install/servers.md sets them up. */
 class StandbyJobManagerIT {
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
-  private static final Path DIST = Path.of(System.getProperty("hookline.dist"));
+  private static final Path ROOT = Checkout.root();
+  private static final Path DIST = Checkout.dist();
   private static final Path LIB = DIST.resolve("lib/flink");
   private static final Path SCRIPTS = ROOT.resolve("deploy/docker/flink");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -2,6 +2,7 @@ package dev.hookline.standalone.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script that chooses the state, with a Java that only notes its call. */
 class StartJobManagerTest {
   private static final Path SCRIPT =
-      Path.of(System.getProperty("hookline.root"), "deploy/docker/flink/start-jobmanager");
+      Checkout.root().resolve("deploy/docker/flink/start-jobmanager");
   private static final String JOB = "00000000000000000000000000000001";
   private static final String STOPPED = "Suspend Savepoint";
   private static final String NOTES_ITS_CALL = "echo \"$*\" >'%s'";

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Holds the page's table of environment variables against the sources that read them. */
 class EnvironmentPageTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final Pattern VARIABLE = Pattern.compile("HOOKLINE_[A-Z]+(?:_[A-Z]+)*");
   private static final List<String> SOURCES =
       List.of("conf", "hookline", "dev/checkout-commands", "docker-compose.yml", "deploy");

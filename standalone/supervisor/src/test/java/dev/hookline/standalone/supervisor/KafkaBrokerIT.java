@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.kafka.KafkaBroker;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KafkaBrokerIT {
-  private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
+  private static final Path LIB = Checkout.dist().resolve("lib/kafka");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

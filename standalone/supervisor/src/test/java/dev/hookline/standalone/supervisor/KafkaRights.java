@@ -3,9 +3,9 @@ package dev.hookline.standalone.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,8 +41,7 @@ final class KafkaRights {
    * @return by user
    */
   static Map<String, List<AclBinding>> fromDocs() throws IOException {
-    String page =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/install/servers.md"));
+    String page = Files.readString(Checkout.root().resolve("docs/install/servers.md"));
     assertThat(page).contains(HEAD);
     Map<String, List<AclBinding>> rights = new TreeMap<>();
     page.substring(page.indexOf(HEAD) + HEAD.length())

@@ -22,6 +22,7 @@ import dev.hookline.gateway.publish.TopicMonitor;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.status.Health;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -125,7 +126,7 @@ class SaslKafkaIT {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                Path.of(System.getProperty("hookline.dist"), "lib", "kafka") + "/*"));
+                Checkout.dist().resolve("lib/kafka") + "/*"));
     command.addAll(List.of(arguments));
     return ChildProcess.builder(name, command).log(directory.resolve(name + ".log")).start();
   }

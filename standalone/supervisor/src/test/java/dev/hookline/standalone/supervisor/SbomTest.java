@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.npm.NpmPackage;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ class SbomTest {
 
     run(
         "node",
-        System.getProperty("hookline.root") + "/standalone/archive/sbom.mjs",
+        Checkout.root() + "/standalone/archive/sbom.mjs",
         bom.toString(),
         echarts,
         archive.toString());

@@ -7,6 +7,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 class ServerGroupIT {
-  private static final Path DIST = Path.of(System.getProperty("hookline.dist"));
+  private static final Path DIST = Checkout.dist();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path data;

@@ -10,6 +10,7 @@ import dev.hookline.provider.EventLoader;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -37,7 +38,7 @@ class CasesIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final List<Case> CASES = new ArrayList<>();
 
   private static ClickHouseClient writer;

@@ -24,6 +24,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerGroup;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,8 +60,8 @@ class LargeAuditExperiment {
   private static final int REPOSITORIES = 100;
   private static final int ROWS_PER_INSERT = 500_000;
   private static final Duration TIMEOUT = Duration.ofHours(3);
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
-  private static final Path DIST = Path.of(System.getProperty("hookline.dist"));
+  private static final Path ROOT = Checkout.root();
+  private static final Path DIST = Checkout.dist();
   private static final Path DIRECTORY = ROOT.resolve("target/large-audit");
   private static final Path INSTALLATION = DIRECTORY.resolve("installation.yaml");
   private static final Instant START = Instant.parse("2026-01-05T00:00:00Z");

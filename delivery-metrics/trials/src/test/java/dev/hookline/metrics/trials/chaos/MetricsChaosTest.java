@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.run.ChaosReport;
 import dev.hookline.chaos.run.FaultKinds;
-import java.nio.file.Path;
+import dev.hookline.testsupport.docs.Checkout;
 import org.junit.jupiter.api.Test;
 
 /** {@code EveryFaultIT} injects the fault and runs the check, because it loads the plugins. */
@@ -20,7 +20,7 @@ class MetricsChaosTest {
 
   @Test
   void theReportCountsTheFacts() {
-    ChaosReport report = new ChaosReport(1, Path.of(System.getProperty("hookline.root")));
+    ChaosReport report = new ChaosReport(1, Checkout.root());
 
     assertThat(report.json()).contains("\"fact_difference\" : 0").doesNotContain("violations");
   }

@@ -3,6 +3,7 @@ package dev.hookline.simulator.system;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ record Archive(Path directory, Path command, List<Path> files) {
   static Archive assemble(Path parent) throws IOException {
     TestDirectories.empty(parent);
     Path directory = parent.resolve("my tools");
-    Path script = Path.of(System.getProperty("hookline.root"), "standalone/archive/assemble");
+    Path script = Checkout.root().resolve("standalone/archive/assemble");
     CommandOutput output =
         CommandOutput.of(
             parent, Duration.ofMinutes(5), List.of(script.toString(), directory.toString()));

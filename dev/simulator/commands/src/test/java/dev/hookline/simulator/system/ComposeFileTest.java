@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.standalone.servers.npm.NpmPackage;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** docker-compose.yml and the images, as far as no Docker engine is needed. */
 class ComposeFileTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final String COMPOSE = text("docker-compose.yml");
   private static final String HOST_PORTS = "deploy/docker/host-ports.yml";
   private static final String DOCKERFILE = text("deploy/docker/Dockerfile");

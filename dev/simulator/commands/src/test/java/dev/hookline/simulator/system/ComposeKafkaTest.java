@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** Runs the command of Compose's Kafka without Docker. Scripts replace the broker and df. */
 class ComposeKafkaTest {
 
-  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Path ROOT = Checkout.root();
   private static final String IMAGE_COMMAND = "/etc/kafka/docker/run";
   private static final long MIN_FREE_KIB = 64 * 1024;
 

@@ -12,6 +12,7 @@ import dev.hookline.simulator.demo.DemoWorkload;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.supervisor.StackDirectory;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,8 +46,7 @@ class DemoIT {
 
   static final int EVENTS = 600;
 
-  private static final Path HOME =
-      Path.of(System.getProperty("hookline.root"), "target", "demo-it");
+  private static final Path HOME = Checkout.root().resolve("target/demo-it");
 
   private static Archive archive;
   private static ChildProcess process;
@@ -146,7 +146,7 @@ class DemoIT {
             order ->
                 sums.merge(
                     order.path("currency").asText(), order.path("cents").asLong(), Long::sum));
-    String readme = Files.readString(Path.of(System.getProperty("hookline.root"), "README.md"));
+    String readme = Files.readString(Checkout.root().resolve("README.md"));
     Matcher query = Pattern.compile("query \"(.*demo_orders.*)\"").matcher(readme);
     assertThat(query.find()).isTrue();
 

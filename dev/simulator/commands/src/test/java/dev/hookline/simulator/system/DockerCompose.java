@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.debian.DebianPackage;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -145,7 +146,7 @@ final class DockerCompose {
     Path output = Files.createTempFile("compose", ".log");
     ProcessBuilder builder =
         new ProcessBuilder(command)
-            .directory(new File(System.getProperty("hookline.root")))
+            .directory(new File(Checkout.root().toString()))
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     builder.environment().putAll(environment);

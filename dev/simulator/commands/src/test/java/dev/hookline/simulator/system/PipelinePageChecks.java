@@ -8,6 +8,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.status.Figure;
 import dev.hookline.testsupport.browser.Browser;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,9 +48,7 @@ abstract class PipelinePageChecks {
 
   @Test
   void everyMetricThatAnAlertRuleNamesIsExported() throws IOException {
-    String rules =
-        Files.readString(
-            Path.of(System.getProperty("hookline.root"), "deploy/prometheus/alerts.yml"));
+    String rules = Files.readString(Checkout.root().resolve("deploy/prometheus/alerts.yml"));
     // This metric exists only while an event has waited for a day; CompletenessTest shows it.
     String expiry = "hookline_pipeline_" + Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS.label();
     // Without an application, this metric is absent, and its part of the rule matches nothing.

@@ -11,6 +11,7 @@ import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -31,8 +32,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StackFaultsIT {
 
-  private static final Path HOME =
-      Path.of(System.getProperty("hookline.root"), "target", "stack-faults-it");
+  private static final Path HOME = Checkout.root().resolve("target/stack-faults-it");
   private static final long EXAMPLES = 329;
 
   private static AlertsDemo alerts;

@@ -10,6 +10,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +126,6 @@ public record StackUnderTest(Path home, Map<String, String> environment) {
   }
 
   public CommandRun run(String... arguments) {
-    return CommandRun.run(
-        home, Path.of(System.getProperty("hookline.dist")), environment, arguments);
+    return CommandRun.run(home, Checkout.dist(), environment, arguments);
   }
 }

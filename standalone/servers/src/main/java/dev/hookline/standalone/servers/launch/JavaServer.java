@@ -34,7 +34,7 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
     try (Stream<Path> files = Files.isDirectory(lib) ? Files.list(lib) : Stream.empty()) {
       if (files.noneMatch(file -> file.toString().endsWith(".jar"))) {
         throw new StandaloneException(
-            name + " has no jars in " + lib + ": build them with mvn process-resources");
+            name + " has no jars in " + lib + ": build them with ./hookline build");
       }
     } catch (IOException e) {
       throw new StandaloneException("cannot read " + lib + ": " + e.getMessage(), e);

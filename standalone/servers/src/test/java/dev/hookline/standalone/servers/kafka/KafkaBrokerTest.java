@@ -16,7 +16,9 @@ class KafkaBrokerTest {
   void retentionWaitsAnHourAfterTheStartWithUpAndCompose() throws IOException {
     assertThat(Template.read("kafka/server.properties").lines())
         .contains("log.initial.task.delay.ms=3600000");
-    assertThat(Files.readString(Path.of(System.getProperty("hookline.root"), "docker-compose.yml")))
+    assertThat(
+            Files.readString(
+                Path.of(System.getProperty("hookline.root", "../.."), "docker-compose.yml")))
         .contains("KAFKA_LOG_INITIAL_TASK_DELAY_MS: \"3600000\"");
   }
 

@@ -23,7 +23,7 @@ class JvmTest {
 
   @Test
   void theLauncherHasTheRequiredOptions() {
-    assertThat(Path.of(System.getProperty("hookline.root"), "hookline"))
+    assertThat(Path.of(System.getProperty("hookline.root", "../.."), "hookline"))
         .content(UTF_8)
         .contains(Jvm.REQUIRED_OPTIONS);
   }
