@@ -15,8 +15,6 @@
     <hookline.uses.processes>true</hookline.uses.processes>
     <test.reruns>0</test.reruns>
     <hookline.lib>chaos</hookline.lib>
-    <!-- The stacks of the tests run the worker of target/dist, so they need the same plugins. -->
-    <maven.test.additionalClasspath>${hookline.dist}/lib/${hookline.lib}/*</maven.test.additionalClasspath>
   </properties>
 
   <dependencies>
@@ -44,6 +42,10 @@
 
   <build>
     <plugins>
+      <!-- Tests of other modules use this module's fixtures. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>
   </build>

@@ -12,7 +12,7 @@
 
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <hookline.lib>cli</hookline.lib>
+    <hookline.lib>application/cli</hookline.lib>
   </properties>
 
   <dependencies>

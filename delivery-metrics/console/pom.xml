@@ -12,7 +12,7 @@
 
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <hookline.lib>console</hookline.lib>
+    <hookline.lib>application/console</hookline.lib>
   </properties>
 
   <dependencies>

@@ -13,7 +13,7 @@
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
     <test.reruns>0</test.reruns>
-    <hookline.lib>standalone</hookline.lib>
+    <hookline.lib>application/standalone</hookline.lib>
   </properties>
 
   <dependencies>
@@ -21,6 +21,8 @@
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-cli</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-worker</artifactId></dependency>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-console</artifactId></dependency>
+    <!-- The simulator needs it at run time, and the root pom gives it the test scope. -->
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><scope>test</scope><type>test-jar</type></dependency>

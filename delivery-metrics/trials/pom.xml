@@ -12,7 +12,8 @@
 
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <hookline.lib>chaos</hookline.lib>
+    <test.reruns>0</test.reruns>
+    <hookline.lib>application/chaos</hookline.lib>
   </properties>
 
   <dependencies>
@@ -21,11 +22,15 @@
     <!-- Provided, so that neither host gets the libraries of the other. -->
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- The inherited executions fill lib/chaos, and these fill lib/bench. -->
+      <!-- The inherited executions fill lib/application/chaos, and these fill lib/application/bench. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -35,7 +40,7 @@
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
-              <outputDirectory>${hookline.dist}/lib/bench</outputDirectory>
+              <outputDirectory>${hookline.dist}/lib/application/bench</outputDirectory>
               <includeScope>runtime</includeScope>
             </configuration>
           </execution>
@@ -44,7 +49,7 @@
             <phase>package</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
-              <outputDirectory>${hookline.dist}/lib/bench</outputDirectory>
+              <outputDirectory>${hookline.dist}/lib/application/bench</outputDirectory>
               <artifactItems>
                 <artifactItem><groupId>${project.groupId}</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></artifactItem>
               </artifactItems>

@@ -12,7 +12,7 @@
 
   <properties>
     <hookline.uses.processes>true</hookline.uses.processes>
-    <hookline.lib>worker</hookline.lib>
+    <hookline.lib>application/worker</hookline.lib>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@ COPY . .
 # The application's demo needs all that the images have. Without the application, the pipeline's demo does.
 RUN module=delivery-metrics/demo && { [ -d "$module" ] || module=dev/simulator/commands; } \
   && MAVEN_ARGS="-pl $module -am" ./hookline build
+RUN [ ! -d target/dist/lib/application ] || cp -R target/dist/lib/application/. target/dist/lib
 # The pipeline's alert rules, and those of the application.
 RUN mkdir /rules && { [ ! -d delivery-metrics/conf ] || cp delivery-metrics/conf/rules/* /rules; } \
   && cp -R conf/rules/. /rules

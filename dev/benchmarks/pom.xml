@@ -15,8 +15,6 @@
     <hookline.layer>${layer.dev}</hookline.layer>
     <hookline.uses.processes>true</hookline.uses.processes>
     <hookline.lib>bench</hookline.lib>
-    <!-- The stacks of the tests run the worker of target/dist, so they need the same plugins. -->
-    <maven.test.additionalClasspath>${hookline.dist}/lib/${hookline.lib}/*</maven.test.additionalClasspath>
   </properties>
 
   <dependencies>

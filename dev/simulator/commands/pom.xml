@@ -16,8 +16,6 @@
     <hookline.uses.processes>true</hookline.uses.processes>
     <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
-    <!-- The stacks of the tests run the worker of target/dist, so they need the same plugins. -->
-    <maven.test.additionalClasspath>${hookline.dist}/lib/${hookline.lib}/*</maven.test.additionalClasspath>
   </properties>
 
   <dependencies>

@@ -105,7 +105,7 @@ final class ServerLauncher {
       Program program, String name, String yaml, String listen, String admin) {
     Path settings = directory.root().resolve(name + ".yaml");
     PrivateFile.write(settings, yaml);
-    Path lib = dist.resolve("lib").resolve(program.label());
+    Path lib = program.lib(dist);
     return ServerProcess.start(
         program,
         new Launch(name, lib, settings, Map.of(), url(listen), url(admin), directory.log(name)),

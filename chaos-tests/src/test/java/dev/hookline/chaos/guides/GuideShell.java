@@ -55,7 +55,7 @@ final class GuideShell implements AutoCloseable {
     this.directory = directory;
     Path home = Files.createDirectory(directory.resolve(".hookline"));
     RunningStack.execute(
-        directory, ROOT.resolve("standalone/archive/assemble").toString(), "archive");
+        directory, ROOT.resolve("standalone/archive/assemble").toString(), "archive", "--pipeline");
     Path command =
         Files.createSymbolicLink(directory.resolve("hookline"), Path.of("archive/bin/hookline"));
     Files.createFile(directory.resolve(".variables"));

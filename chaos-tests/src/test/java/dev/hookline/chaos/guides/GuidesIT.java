@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the guides on one stack of the archive. {@link GuideShell} has the rules. */
+/**
+ * Follows the guides on one stack of the archive, without the application. {@link GuideShell} has
+ * the rules.
+ */
 class GuidesIT {
   private static GuideShell shell;
 

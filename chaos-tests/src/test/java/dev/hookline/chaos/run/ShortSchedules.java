@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds and runs the schedules of the tests. Each has one short fault of each given kind. */
-final class ShortSchedules {
+public final class ShortSchedules {
 
   private static final Path ROOT = Checkout.root();
   private static final Duration FIRST_FAULT_DELAY = Duration.ofSeconds(4);
@@ -53,7 +53,7 @@ final class ShortSchedules {
   }
 
   /** Returns a schedule with up to three faults at a time, and no wait for the job's recovery. */
-  static Schedule overlapping(long seed, List<FaultKind> kinds) {
+  public static Schedule overlapping(long seed, List<FaultKind> kinds) {
     List<FaultKind> remaining = new ArrayList<>(kinds);
     List<ScheduleStep> steps = new ArrayList<>();
     while (!remaining.isEmpty()) {
@@ -79,7 +79,7 @@ final class ShortSchedules {
   }
 
   /** Runs a schedule on a new stack. Each fault must take effect, and each checker must pass. */
-  static void assertPasses(Schedule schedule) throws InterruptedException, IOException {
+  public static void assertPasses(Schedule schedule) throws InterruptedException, IOException {
     List<FaultKind> kinds = schedule.faults().stream().map(Fault::kind).toList();
     ChaosReport report = run(schedule, kinds);
     for (int runs = 1; runs < MAX_RUNS && report.exitCode() == ExitCode.ERROR; runs++) {
@@ -111,7 +111,7 @@ final class ShortSchedules {
             /* hosts= */ PrivateNetwork.isEntered(),
             ROOT,
             Checkout.dist(),
-            ROOT.resolve("chaos-tests/target/chaos"));
+            ROOT.resolve("chaos-tests/target/chaos").resolve(kinds.get(0).label()));
     return new ChaosRun(settings, seed -> schedule, ShortSchedules::print).run(report -> {});
   }
 

@@ -63,8 +63,8 @@ class ReleaseRecorder {
   private static final Duration RETENTION = Duration.ofDays(50 * 365);
 
   /** Adds the built command's plugins, so that the stack has all schemas of the build. */
-  static final String CLASS_PATH =
-      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/cli/*";
+  private static final String CLASS_PATH =
+      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/cli/*";
 
   /** ClickHouse does not list the columns of a view with parameters, but its comment has a call. */
   private static final String CALLS_OF_VIEWS =

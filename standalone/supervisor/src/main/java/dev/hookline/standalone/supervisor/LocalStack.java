@@ -105,7 +105,8 @@ final class LocalStack implements AutoCloseable {
     Map<String, String> environment =
         program == GATEWAY ? settings.environment() : settings.readerEnvironment();
     Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
-    Launch launch = new Launch(name, settings.lib(name), config, environment, url, adminUrl, log);
+    Launch launch =
+        new Launch(name, program.lib(context.dist()), config, environment, url, adminUrl, log);
     programs.put(program, ServerProcess.start(program, launch));
   }
 

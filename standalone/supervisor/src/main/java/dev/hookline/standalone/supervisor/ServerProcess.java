@@ -1,11 +1,13 @@
 package dev.hookline.standalone.supervisor;
 
+import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
 import dev.hookline.status.Health;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +43,17 @@ public final class ServerProcess extends ProcessService {
     /** Returns its name in lower case, which is also the name of its directory of jars. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns its directory of jars. A checkout has a second one with the application, which is
+     * used if this process has the application too, because this process migrates the database.
+     */
+    public Path lib(Path dist) {
+      Path withApplication = dist.resolve("lib/application").resolve(label());
+      return Files.isDirectory(withApplication) && !SchemaPlugin.all().isEmpty()
+          ? withApplication
+          : dist.resolve("lib").resolve(label());
     }
   }
 

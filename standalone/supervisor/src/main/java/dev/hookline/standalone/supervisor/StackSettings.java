@@ -304,7 +304,7 @@ public final class StackSettings {
     return context.dist().resolve("job/flink-jobs.jar");
   }
 
-  Path lib(String component) {
+  private Path lib(String component) {
     return context.dist().resolve("lib").resolve(component);
   }
 

@@ -141,7 +141,7 @@ class LargeAuditExperiment {
             "-Dhookline.root=" + DIRECTORY,
             "-Djava.io.tmpdir=" + DIRECTORY,
             "-cp",
-            dist.resolve("lib/standalone") + "/*",
+            dist.resolve("lib/application/standalone") + "/*",
             HooklineMain.class.getName(),
             command,
             "--installation=" + INSTALLATION,

@@ -8,7 +8,7 @@ import dev.hookline.chaos.run.FaultKinds;
 import dev.hookline.testsupport.docs.Checkout;
 import org.junit.jupiter.api.Test;
 
-/** {@code EveryFaultIT} injects the fault and runs the check, because it loads the plugins. */
+/** {@link MetricsFaultsIT} injects the fault and runs the check. */
 class MetricsChaosTest {
 
   @Test

@@ -25,7 +25,9 @@ record Archive(Path directory, Path command, List<Path> files) {
     Path script = Checkout.root().resolve("standalone/archive/assemble");
     CommandOutput output =
         CommandOutput.of(
-            parent, Duration.ofMinutes(5), List.of(script.toString(), directory.toString()));
+            parent,
+            Duration.ofMinutes(5),
+            List.of(script.toString(), directory.toString(), "--pipeline"));
     assertThat(output.exitCode()).as(output.text()).isZero();
     Path link =
         Files.createSymbolicLink(parent.resolve("hookline"), Path.of("my tools/bin/hookline"));

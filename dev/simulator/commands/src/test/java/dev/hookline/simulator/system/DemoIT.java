@@ -35,10 +35,10 @@ import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * End-to-end test of the archive on an empty data directory. The demo sends valid, duplicate and
- * invalid deliveries and kills the active TaskManager during a checkpoint. Each acknowledged
- * delivery must be stored once, and counted once in rows, hourly activity and the insert-counting
- * view.
+ * End-to-end test of the archive, without the application, on an empty data directory. The demo
+ * sends valid, duplicate and invalid deliveries and kills the active TaskManager during a
+ * checkpoint. Each acknowledged delivery must be stored once, and counted once in rows, hourly
+ * activity and the insert-counting view.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Tag("core")

@@ -1,0 +1,172 @@
+package dev.hookline.chaos.upgrade;
+
+import static dev.hookline.chaos.stack.RunningStack.await;
+import static dev.hookline.chaos.stack.RunningStack.execute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.chaos.stack.RunningStack;
+import dev.hookline.chaos.upgrade.Delivery.Stage;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.schema.Migration;
+import dev.hookline.schema.Schema;
+import dev.hookline.simulator.receiver.Receiver;
+import dev.hookline.standalone.servers.postgres.PostgresServer;
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code hookline up} of this build, plus one migration, on the data of a release. */
+public abstract class UpgradeChecks {
+
+  private static final String NEXT_MIGRATION =
+      """
+      ALTER TABLE ${database}.normalized_events ADD COLUMN IF NOT EXISTS added UInt8 DEFAULT 1;
+      ALTER TABLE ${database}.pull_requests ADD COLUMN IF NOT EXISTS added UInt8 DEFAULT 1;
+      """;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path work;
+
+  /** Upgrades a release's snapshot, with the plugins on the class path. */
+  protected final void upgrade(Path release) throws Exception {
+    execute(work, "tar", "--no-same-owner", "-xzf", release + "/installation.tar.gz");
+    List<Delivery> deliveries = Delivery.read(work);
+    restoreOutbox();
+    try (Receiver receiver = new Receiver();
+        RunningStack stack =
+            new RunningStack(
+                work.resolve("home"),
+                nextRelease() + File.pathSeparator + RunningStack.CLASS_PATH,
+                Map.of(
+                    "HOOKLINE_RESTORE_FROM", work.resolve("savepoint").toString(),
+                    "HOOKLINE_ALERT_URL", receiver.url(),
+                    "HOOKLINE_ALERT_NETWORK", "private"))) {
+      // A single request for Flink's checkpoint statistics can fail.
+      await("the restored savepoint")
+          .untilAsserted(
+              () ->
+                  assertThat(stack.flink.restoredFrom().value().orElse("")).endsWith("/savepoint"));
+      assertThat(stack.flink.tasks().value().orElseThrow())
+          .allMatch(task -> task.subtask() < ReleaseRecorder.PARALLELISM - 1);
+
+      // Redis is empty, so only the job's restored state knows these. The events of the other
+      // stages are not repeated: a duplicate would hide their loss.
+      Delivery.send(Stage.STORED.of(deliveries), stack.installation);
+      Delivery.send(Stage.NEW.of(deliveries), stack.installation);
+      try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
+        await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
+      }
+
+      rebuildObjects(stack);
+      JsonNode audit = stack.audit().json();
+      assertThat(audit.get("accepted").asInt()).isEqualTo(deliveries.size());
+      assertThat(List.of("physical_duplicates", "rejected"))
+          .allSatisfy(field -> assertThat(audit.get(field).asInt()).as(field).isZero());
+      assertViews(stack, deliveries);
+      await("the alerts")
+          .untilAsserted(
+              () ->
+                  assertThat(receiver.messages())
+                      .extracting(Receiver.Received::body)
+                      .containsSubsequence(ReleaseRecorder.ALERTS));
+
+      CommandRun downgrade = stack.run("migrate");
+      assertThat(downgrade.exitCode()).isEqualTo(ExitCode.ERROR);
+      assertThat(downgrade.err()).contains("was migrated by a newer release");
+    }
+  }
+
+  /**
+   * Fills the new columns of old objects, as the upgrade guide says. A rebuild would also restore a
+   * lost object, so an audit first shows that no object is missing.
+   */
+  private static void rebuildObjects(RunningStack stack) throws IOException {
+    JsonNode audit = stack.runAudit().json();
+    assertThat(audit.get("settled").asBoolean()).isTrue();
+    assertThat(audit.get("examples").findValuesAsText("detail"))
+        .allSatisfy(detail -> assertThat(detail).contains("has a row that event"));
+    Sql changes =
+        Sql.of(
+            """
+            SELECT DISTINCT pull_request_id, at, action, head_sha
+            FROM pull_request_changes FINAL ORDER BY ALL""");
+    String oldChanges = stack.installation.requireWriter().text(changes, "TSV");
+
+    CommandRun rebuild = stack.run("rebuild");
+    assertThat(rebuild.exitCode()).as("%s", rebuild).isZero();
+    assertThat(stack.installation.requireWriter().text(changes, "TSV"))
+        .isNotEmpty()
+        .isEqualTo(oldChanges);
+  }
+
+  /** Compares the views with the sender's history, which the audit does not know. */
+  private static void assertViews(RunningStack stack, List<Delivery> deliveries)
+      throws IOException {
+    assertThat(stack.rows("SELECT concat(org, ':', source, ':', event_id) FROM v_events"))
+        .containsExactlyInAnyOrderElementsOf(
+            deliveries.stream().map(sent -> sent.outgoing().identity().toString()).toList());
+    assertThat(stack.number("SELECT sum(added) FROM v_events")).isEqualTo(deliveries.size());
+    assertThat(stack.number("SELECT sum(events) FROM v_events_by_hour"))
+        .isEqualTo(deliveries.size());
+
+    ObjectMapper json = new ObjectMapper();
+    Set<String> merged = new HashSet<>();
+    for (Delivery delivery : deliveries) {
+      JsonNode pullRequest = json.readTree(delivery.body()).path("pull_request");
+      if (pullRequest.path("merged").asBoolean()) {
+        merged.add(pullRequest.get("id") + "\t" + pullRequest.get("title").asText());
+      }
+    }
+    assertThat(stack.rows("SELECT id, title FROM v_pull_request_objects WHERE state = 'merged'"))
+        .isNotEmpty()
+        .containsExactlyInAnyOrderElementsOf(merged);
+  }
+
+  private void restoreOutbox() throws IOException, SQLException {
+    try (PostgresServer postgres = RunningStack.startPostgres(work.resolve("home"));
+        Connection connection =
+            DriverManager.getConnection("jdbc:" + postgres.endpoint(), "hookline", "");
+        Statement statement = connection.createStatement()) {
+      statement.execute(Files.readString(work.resolve("outbox.sql")));
+    }
+  }
+
+  /** Returns a copy of the schema's jar or class directory, with one more migration. */
+  private Path nextRelease() throws IOException, URISyntaxException {
+    List<Migration> migrations = Schema.pipeline().migrations();
+    int version = migrations.get(migrations.size() - 1).version() + 1;
+    String file = "migrations/" + new Migration(version, "next", NEXT_MIGRATION).fileName();
+    Path original =
+        Path.of(Migration.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path copy = work.resolve(original.getFileName());
+    execute(work, "cp", "-r", original.toString(), copy.toString());
+    if (Files.isDirectory(copy)) {
+      Files.writeString(copy.resolve(file), NEXT_MIGRATION);
+    } else {
+      try (FileSystem jar = FileSystems.newFileSystem(copy)) {
+        Files.writeString(jar.getPath(file), NEXT_MIGRATION);
+      }
+    }
+    return copy;
+  }
+}

@@ -1,0 +1,22 @@
+package dev.hookline.metrics.trials.chaos;
+
+import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.nemesis.PipelineFault;
+import dev.hookline.chaos.run.ShortSchedules;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Injects the faults that reach the worker, on a stack with the application, and checks the facts.
+ */
+class MetricsFaultsIT {
+  @Test
+  void theFactsEqualAFreshComputationAfterKills() throws Exception {
+    List<FaultKind> kinds =
+        List.of(
+            new MetricsChaos().faults().get(0),
+            PipelineFault.KILL_CLICKHOUSE,
+            PipelineFault.KILL_TASKMANAGER);
+    ShortSchedules.assertPasses(ShortSchedules.overlapping(2, kinds));
+  }
+}
