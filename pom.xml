@@ -76,6 +76,9 @@
     <hookline.uses.processes>false</hookline.uses.processes>
     <!-- A failed integration test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
+    <!-- The tags of the first tier's *Test and *IT classes. dev/run-tests selects the same. -->
+    <test.unit.tags>!bulk</test.unit.tags>
+    <test.integration.tags>core &amp; !bulk</test.integration.tags>
     <!-- an option such as -Xmx5g, for a run that needs more than dev/test-jvm.options gives -->
     <test.heap></test.heap>
     <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
@@ -345,6 +348,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.2</version>
           <configuration>
+            <groups>${test.unit.tags}</groups>
             <!-- tests start child JVMs on their own class path, so it must be whole in java.class.path -->
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
@@ -366,6 +370,7 @@
           <configuration>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
+            <groups>${test.integration.tags}</groups>
             <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <!-- as in unit tests, instead of the module's jar -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -398,6 +403,24 @@
       <id>delivery-metrics</id>
       <activation><file><exists>${basedir}/delivery-metrics/pom.xml</exists></file></activation>
       <modules><module>delivery-metrics</module></modules>
+    </profile>
+    <profile>
+      <id>long</id>
+      <properties>
+        <test.unit.tags>bulk</test.unit.tags>
+        <test.integration.tags>!core | bulk</test.integration.tags>
+      </properties>
+    </profile>
+    <!-- A class that is named with -Dtest or -Dit.test runs whatever its tier. -->
+    <profile>
+      <id>named-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties><test.unit.tags>any() | none()</test.unit.tags></properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><test.integration.tags>any() | none()</test.integration.tags></properties>
     </profile>
     <!-- The checks of a full build. `-Dfast` leaves them out while a class is being written. -->
     <profile>

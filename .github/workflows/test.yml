@@ -59,6 +59,27 @@ jobs:
       - name: Build a copy without the application, and run its demo
         run: dev/pipeline-demo
 
+  maven:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        options: ["", "-Plong", "-pl sink-clickhouse -am"]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - name: Run the tests with Maven alone
+        run: ./mvnw -B verify ${{ matrix.options }}
+
   jdk-25:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -109,7 +130,7 @@ jobs:
         with:
           node-version: 22
       - name: Run the first tier
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" CI=true ./hookline test
       # As root, because ComposeIT kills the processes of containers.
       - name: Run the checks and the long tier, with the official images
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers -Dhookline.thorough=true
