@@ -122,6 +122,7 @@ class TestCommandTest {
 
   @Test
   void theLongTierRunsTheChecksAndAllOtherTestsAndRepeatsAFailedClass() throws Exception {
+    Files.deleteIfExists(checkout.resolve("target/dist/.checked"));
     Run run = test("--long");
     assertThat(run.output())
         .containsSubsequence("Flaky", "ShippingIT > ships()")
@@ -131,6 +132,12 @@ class TestCommandTest {
         .content()
         .startsWith("run \nmvn ")
         .doesNotContain("-Dfast");
+
+    test("shop");
+    assertThat(checkout.resolve("calls"))
+        .content()
+        .as("the checked build is used again")
+        .doesNotContain("mvn");
   }
 
   @ParameterizedTest
