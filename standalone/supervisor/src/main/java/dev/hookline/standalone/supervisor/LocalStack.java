@@ -14,9 +14,12 @@ import dev.hookline.clients.Http;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.servers.PrivateFile;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.supervisor.ServerProcess.Launch;
 import dev.hookline.standalone.supervisor.ServerProcess.Program;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,16 +50,52 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Starts each component and waits until it is ready. If a component fails, the earlier components
-   * keep running until {@link #close}.
+   * Starts the components, and waits until all are ready. If a component fails, the earlier
+   * components keep running until {@link #close}.
    */
   void start(Installation installation) {
+    // The gateway needs only its topic, and senders that do not retry lose events until it runs.
+    if (isTopicSetUp(installation)) {
+      launchGateway();
+    }
     startServers();
     migrate(installation);
+    if (!programs.containsKey(GATEWAY)) {
+      launchGateway();
+    }
+    programs.get(GATEWAY).awaitStart();
+    launch(CONSOLE, settings.consoleConfig(), settings.console(), settings.console());
+    launch(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
     startFlinkWithJob();
-    startProgram(GATEWAY, settings.gatewayConfig(), settings.gateway(), settings.admin());
-    startProgram(CONSOLE, settings.consoleConfig(), settings.console(), settings.console());
-    startProgram(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
+    programs.values().forEach(ServerProcess::awaitStart);
+  }
+
+  /**
+   * Whether the last migration had the same settings, so that the next will not change or refuse
+   * the topic.
+   */
+  private boolean isTopicSetUp(Installation installation) {
+    try {
+      return Files.readString(topicFile()).equals(topicSettings(installation));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private Path topicFile() {
+    return context.home().resolve("kafka/topic-settings");
+  }
+
+  private static String topicSettings(Installation installation) {
+    return "%s %s %s"
+        .formatted(
+            installation.kafka().topic(),
+            installation.kafka().maxRecordSize().bytes(),
+            installation.sync());
+  }
+
+  private void launchGateway() {
+    launch(GATEWAY, settings.gatewayConfig(), settings.gateway(), settings.admin());
   }
 
   private void startServers() {
@@ -79,6 +118,7 @@ final class LocalStack implements AutoCloseable {
   private void migrate(Installation installation) {
     progress.accept("applying the migrations");
     createdDatabase = InstallationMigrator.apply(installation).createdDatabase();
+    PrivateFile.write(topicFile(), topicSettings(installation));
   }
 
   /** Whether {@link #start} found ClickHouse without Hookline's tables. */
@@ -99,7 +139,7 @@ final class LocalStack implements AutoCloseable {
             settings.credentials().forHttp());
   }
 
-  private void startProgram(Program program, Path config, String url, String adminUrl) {
+  private void launch(Program program, Path config, String url, String adminUrl) {
     String name = program.label();
     progress.accept("starting " + name);
     Map<String, String> environment =
@@ -107,7 +147,7 @@ final class LocalStack implements AutoCloseable {
     Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
     Launch launch =
         new Launch(name, program.lib(context.dist()), config, environment, url, adminUrl, log);
-    programs.put(program, ServerProcess.start(program, launch));
+    programs.put(program, ServerProcess.startInBackground(program, launch));
   }
 
   ManagedService clickHouse() {
@@ -118,7 +158,10 @@ final class LocalStack implements AutoCloseable {
     return Objects.requireNonNull(servers).flink();
   }
 
-  /** Returns the started processes in start order, with each of Flink's processes separately. */
+  /**
+   * Returns the started servers and then Hookline's programs, with each of Flink's processes
+   * separately.
+   */
   List<ManagedService> processes() {
     List<ManagedService> processes = new ArrayList<>();
     for (ManagedService service :

@@ -101,6 +101,18 @@ public final class ServerProcess extends ProcessService {
     return server;
   }
 
+  /** Starts a server without waiting. {@link #awaitStart} must follow. */
+  static ServerProcess startInBackground(Program program, Launch launch) {
+    ServerProcess server = new ServerProcess(program, launch, Host.LOCAL);
+    server.launchOnly();
+    return server;
+  }
+
+  /** Waits until the health check passes, and kills the server if it does not. */
+  void awaitStart() {
+    awaitReadyOrKill();
+  }
+
   @Override
   protected ChildProcess launch() {
     String configuredHeap =

@@ -34,12 +34,12 @@ public abstract class ProcessService implements ManagedService {
   }
 
   /** Starts the process; {@link #awaitReadyOrKill()} must follow. */
-  final void launchOnly() {
+  protected final void launchOnly() {
     child = launch();
   }
 
   /** Waits until the process is ready. Kills it if that fails. */
-  final void awaitReadyOrKill() {
+  protected final void awaitReadyOrKill() {
     ChildProcess started = child;
     try {
       awaitReady(started);
