@@ -18,7 +18,14 @@ import java.util.Set;
  * @param brokers the number of brokers that the stack needs: 1 or 3
  * @param minTraffic the traffic also continues until the last fault is healed
  */
-public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duration minTraffic) {
+public record Schedule(
+    long seed,
+    int brokers,
+    List<ScheduleStep> steps,
+    Duration minTraffic,
+    int deliveriesPerSecond) {
+
+  private static final int DELIVERIES_PER_SECOND = 20;
 
   /** The last two seeds of each cycle run on three brokers. */
   private static final int CYCLE = 25;
@@ -35,6 +42,11 @@ public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duratio
   private static final int FIRST_MILLIS = 4_000;
   private static final int GAP_MILLIS = 8_000;
   private static final int[] DEFAULT_BOUNDS = {1, 9};
+
+  /** Creates a schedule with the usual rate. */
+  public Schedule(long seed, int brokers, List<ScheduleStep> steps, Duration minTraffic) {
+    this(seed, brokers, steps, minTraffic, DELIVERIES_PER_SECOND);
+  }
 
   /** Generates one to three faults of the given kinds. The first two may start together. */
   public static Schedule of(long seed, List<FaultKind> kinds) {
@@ -102,7 +114,7 @@ public record Schedule(long seed, int brokers, List<ScheduleStep> steps, Duratio
         remaining.add(new ScheduleStep(faults, step.awaitRecovery()));
       }
     }
-    return new Schedule(seed, brokers, remaining, minTraffic);
+    return new Schedule(seed, brokers, remaining, minTraffic, deliveriesPerSecond);
   }
 
   private static int faultCount(double draw) {

@@ -46,8 +46,6 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class ScheduleRun {
 
-  private static final double DELIVERIES_PER_SECOND = 20;
-
   /** More than a minute of deliveries, so that no fault stalls the traffic. */
   private static final int MAX_PENDING_DELIVERIES = 2_000;
 
@@ -115,7 +113,7 @@ final class ScheduleRun {
                 new Sender(stack.gatewayAddresses(), log).rotatingOver(stack::isInRotation),
                 new ChaosWorkload(schedule.seed(), Clock.systemUTC(), StackPlan::secret),
                 Integer.MAX_VALUE,
-                DELIVERIES_PER_SECOND,
+                schedule.deliveriesPerSecond(),
                 MAX_PENDING_DELIVERIES)) {
       Instant start = Instant.now();
       traffic.start();

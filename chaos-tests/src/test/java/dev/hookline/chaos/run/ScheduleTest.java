@@ -38,17 +38,11 @@ class ScheduleTest {
   }
 
   @Test
-  void theLongTestsInjectEveryKindButThoseThatLoseData() {
-    Set<FaultKind> expected = new HashSet<>(ALL);
-    expected.removeAll(
-        Set.of(
-            PipelineFault.RESTORE_CLICKHOUSE,
-            PipelineFault.LOSE_FLINK_STATE,
-            PipelineFault.LOSE_KAFKA));
-    assertThat(List.of(EveryFaultIT.SCHEDULE, ClusterIT.ON_ONE_HOST))
+  void theLongTestsInjectEveryKind() {
+    assertThat(List.of(EveryFaultIT.SCHEDULE, ClusterIT.ON_ONE_HOST, RecoveryIT.SCHEDULE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
-        .containsExactlyInAnyOrderElementsOf(expected);
+        .containsExactlyInAnyOrderElementsOf(ALL);
   }
 
   @Test

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.supervisor.FullDiskGuard;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
@@ -19,37 +21,93 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Cuts the power of the stack of {@code hookline up}. The steps share a stack, because each start
- * costs half a minute. With {@code HOOKLINE_SYNC=false} in the environment, the first step fails.
+ * Fills the disk of the stack of {@code hookline up}, and cuts its power. The tests share a stack,
+ * because each start costs half a minute. With {@code HOOKLINE_SYNC=false} in the environment, the
+ * power cut loses events.
  */
-class PowerCutIT {
-
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class DiskFaultsIT {
   private static final String PERSON = "edsger";
 
-  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-  private Path work;
-
-  private StackUnderTraffic stack;
+  private static StackUnderTraffic stack;
   private final List<ProcessHandle> commands = new ArrayList<>();
 
-  @Test
-  void aPowerCutLosesNoAcknowledgedEvent() throws Exception {
-    try (StackUnderTraffic opened = new StackUnderTraffic(work)) {
-      start(opened);
-      cutDuringDeliveries();
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private static Path work;
+
+  @BeforeAll
+  static void start() throws IOException {
+    stack = new StackUnderTraffic(work);
+    stack.start("");
+    Ledger.create(stack.writer());
+  }
+
+  @AfterAll
+  static void stop() {
+    if (stack != null) {
+      stack.close();
     }
   }
 
+  /** This comes first, while merges are still on, because a full disk can break them. */
   @Test
+  @Order(1)
+  void everythingRunsAgainOnceThereIsSpace() throws Exception {
+    stack.startTraffic();
+    stack.awaitMoreEvents(30);
+    stack.sendABatchThroughTheOutbox();
+    List<ProcessHandle> mustEnd =
+        stack.up.home.state().orElseThrow().processes().stream()
+            .filter(process -> process.name().matches("kafka|clickhouse|flink-.*"))
+            .map(process -> ProcessHandle.of(process.pid()).orElseThrow())
+            .toList();
+
+    // The servers free some space by themselves, so the disk is filled again and again.
+    await("Kafka, ClickHouse and Flink to be stopped")
+        .until(
+            () -> {
+              stack.disk.fill();
+              return mustEnd.stream().noneMatch(ProcessHandle::isAlive);
+            });
+    assertThat(new FullDiskGuard(stack.disk.root).mustStayStopped("kafka"))
+        .as("a start could empty its segments")
+        .isTrue();
+    CommandRun whileFull = stack.up.run("up");
+    assertThat(whileFull.exitCode()).as("%s", whileFull).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(whileFull.err()).contains("kafka", "clickhouse", "is full");
+    assertThat(stack.up.run("status").out()).contains("is full");
+
+    stack.disk.empty();
+
+    await("every process to answer")
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(() -> stack.run("up"));
+    stack.awaitMoreEvents(10);
+    stack.drain();
+    stack.assertExact();
+  }
+
+  @Test
+  @Order(2)
+  void aPowerCutLosesNoAcknowledgedEvent() throws Exception {
+    cutDuringDeliveries();
+  }
+
+  @Test
+  @Order(3)
   @Thorough
   void aCommandThatAPowerCutInterruptsCanRunAgain() throws Exception {
-    try (StackUnderTraffic opened = new StackUnderTraffic(work)) {
-      start(opened);
+    try {
       cutDuringDeliveries();
       cutDuringRecover();
       cutDuringRebuildAndErase();
@@ -58,14 +116,8 @@ class PowerCutIT {
     }
   }
 
-  private void start(StackUnderTraffic opened) {
-    stack = opened;
-    stack.start("");
-    Ledger.create(stack.writer());
-    MergeBlocker.apply(stack.writer());
-  }
-
   private void cutDuringDeliveries() throws Exception {
+    MergeBlocker.apply(stack.writer());
     stack.startTraffic();
     stack.awaitMoreEvents(50);
     stack.run("backup");
