@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The script in a checkout of its own, with stubs that record their calls. The PATH has no flock
  * and no readlink -f, as on older macOS.
  */
+@Tag("bulk")
 class ScriptTest {
 
   private static final List<String> TOOLS =

@@ -42,11 +42,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /**
  * An attacker has written a text in a delivery, and has captured it. The attacker sends every split
  * of the signed text, with each content type, at the time that the split names.
  */
+@Tag("bulk")
 class SignedTextPropertyTest implements EventPublisher {
 
   private static final String ID = "{id}";

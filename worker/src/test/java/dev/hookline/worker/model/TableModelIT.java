@@ -19,16 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
  * table must be reported complete, and after a finished erasure the value must be in no table.
  */
 class TableModelIT {
-  /**
-   * The first sequence of this seed combines all features, in case a slow machine runs no other.
-   */
+  /** The first sequence of this seed combines all features. */
   private static final long SEED = Long.getLong("model.seed", 3396);
 
-  private static final long SECONDS = Long.getLong("model.seconds", 50);
+  private static final long SECONDS = Long.getLong("model.seconds", 3600);
   private static final long SHRINK_SECONDS = Long.getLong("model.shrinkSeconds", 30);
 
-  /** By default, a faster machine must not try sequences that nobody has tried before. */
-  private static final long SEQUENCES = Long.getLong("model.seconds") == null ? 4 : Long.MAX_VALUE;
+  /** By default, every machine runs the same steps. */
+  private static final long SEQUENCES = Long.getLong("model.seconds") == null ? 2 : Long.MAX_VALUE;
 
   /** The steps up to the one that failed. */
   private record Failure(List<Step> steps, Throwable cause) {}

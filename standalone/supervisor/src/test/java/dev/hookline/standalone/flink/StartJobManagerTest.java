@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script that chooses the state, with a Java that only notes its call. */
+@Tag("bulk")
 class StartJobManagerTest {
   private static final Path SCRIPT =
       Checkout.root().resolve("deploy/docker/flink/start-jobmanager");
