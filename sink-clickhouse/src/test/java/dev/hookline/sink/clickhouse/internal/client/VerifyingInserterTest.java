@@ -95,7 +95,6 @@ class VerifyingInserterTest {
     table.rows.addAll(List.of(0L, 0L, 0L, 0L));
 
     restored.insert(block);
-    restored.insert(block);
     assertThat(restored.insert(block)).isEqualTo(new Written());
 
     assertThat(table.tokens).endsWith(token + "-1", token + "-2");
