@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,7 @@ class TerminalTest {
         "worker/src/main/resources/worker-log4j2.xml",
         "deploy/docker/log4j2.properties"
       })
+  @Tag("bulk")
   void logsReplaceThemInMessagesAndExceptions(String file) throws IOException {
     Process process =
         new ProcessBuilder(

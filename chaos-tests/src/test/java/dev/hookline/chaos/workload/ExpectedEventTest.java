@@ -26,9 +26,11 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The workload and the job implement docs/reference/events.md independently, and must agree. */
+@Tag("bulk")
 class ExpectedEventTest {
 
   private static final Instant NOW = Instant.parse("2026-03-02T10:30:00.123Z");

@@ -10,6 +10,7 @@ import dev.hookline.facts.row.DeploymentFact;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -323,6 +324,7 @@ class GitStoriesTest {
   }
 
   @Test
+  @Tag("bulk")
   void fiftyThousandCommitsWithTagsOnTwoBranchesTakeSeconds() {
     git.commit("c0", "Start");
     for (int i = 1; i < 50_000; i++) {

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Counts the requests for a large organisation, and stores nothing. All repositories are alike, so
  * a few stand for 200. delivery-metrics/docs/import.md has the command for all of them.
  */
+@Tag("bulk")
 class ImportBudgetTest {
   private static final int REPOSITORIES = Integer.getInteger("import.repositories", 2);
   private static final int BUDGET_PER_HOUR = 5_000 * REPOSITORIES / 200;

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A real gateway with 20 organisations and a worker without PostgreSQL. Kafka and ClickHouse are
  * down.
  */
+@Tag("bulk")
 class StatusCommandTest {
 
   private static final String GATEWAY =
