@@ -30,7 +30,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that {@code hookline up} starts. {@link #start} lists the components in order. */
+/**
+ * Everything that {@code hookline up} starts. {@link #start} and {@link #startReaders} list the
+ * components in order.
+ */
 final class LocalStack implements AutoCloseable {
   static final String JOB_MANAGER = "flink-jobmanager";
 
@@ -50,8 +53,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Starts the components, and waits until all are ready. If a component fails, the earlier
-   * components keep running until {@link #close}.
+   * Starts the servers and the gateway, and migrates. If a component fails, the earlier components
+   * keep running until {@link #close}.
    */
   void start(Installation installation) {
     // The gateway needs only its topic, and senders that do not retry lose events until it runs.
@@ -64,6 +67,10 @@ final class LocalStack implements AutoCloseable {
       launchGateway();
     }
     programs.get(GATEWAY).awaitStart();
+  }
+
+  /** Starts the remaining components, and waits until all are ready. */
+  void startReaders() {
     launch(CONSOLE, settings.consoleConfig(), settings.console(), settings.console());
     launch(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
     startFlinkWithJob();

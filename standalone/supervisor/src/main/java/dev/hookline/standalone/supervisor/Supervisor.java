@@ -145,6 +145,8 @@ public final class Supervisor implements AutoCloseable {
     } else if (interrupted) {
       RecoveryState.UNFINISHED.store(installation.requireWriter());
     }
+    // The worker and the console must not see a lost database as an intact one.
+    stack.startReaders();
     synchronized (this) {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
