@@ -58,7 +58,7 @@ class SinkDocIT {
   private static final Path SNIPPETS =
       ROOT.resolve(
           "sink-clickhouse/src/test/java/dev/hookline/sink/clickhouse/ReadmeSnippets.java");
-  private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| ([^|]+) \\|.*");
+  private static final Pattern ROW = Pattern.compile("\\| `(\\w+)` \\| ([^|]*) \\|.*");
   private static final int CLICKS = 3000;
 
   @Test
