@@ -5,9 +5,14 @@ import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.testsupport.proxy.RequestHold;
 import dev.hookline.testsupport.proxy.ResponseCounter;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Pauses a TaskManager, and lets one of its inserts arrive while its successor writes. */
 final class ZombieInjector implements FaultInjector.OneShot {
+
+  /** An insert of the other TaskManager is aborted, so no wait brings its response. */
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
   private final ChaosStack stack;
   private final PauseInjector pause;
@@ -20,15 +25,16 @@ final class ZombieInjector implements FaultInjector.OneShot {
   @Override
   public String inject() throws FaultHadNoEffectException, IOException, InterruptedException {
     try {
-      return attempt();
+      return attempt(FIRST_RESPONSE_TIMEOUT);
     } catch (FaultHadNoEffectException e) {
       // The insert may have come from the other TaskManager. Now only one of them has tasks.
       heal();
-      return attempt() + "; first attempt: " + e.getMessage();
+      return attempt(Await.TIMEOUT) + "; first attempt: " + e.getMessage();
     }
   }
 
-  private String attempt() throws FaultHadNoEffectException, IOException, InterruptedException {
+  private String attempt(Duration responseTimeout)
+      throws FaultHadNoEffectException, IOException, InterruptedException {
     awaitNewEvent(); // the job may still be recovering from an earlier fault
     ResponseCounter oldInserts = stack.proxy("clickhouse").watch(EventRows.TABLE, "HTTP/1.1 200");
     try (RequestHold hold = stack.proxy("clickhouse").holdOne(EventRows.TABLE)) {
@@ -39,7 +45,10 @@ final class ZombieInjector implements FaultInjector.OneShot {
       awaitNewEvent();
       long answered = oldInserts.seen();
       hold.release();
-      Await.until("a 200 response to the old insert", () -> oldInserts.seen() > answered);
+      Await.value(
+          "a 200 response to the old insert",
+          responseTimeout,
+          () -> Optional.of(oldInserts.seen()).filter(seen -> seen > answered));
       awaitNewEvent();
       return paused + "; its insert got a 200 between two writes of its successor";
     }
