@@ -14,6 +14,7 @@ import dev.hookline.status.StatusReader;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
+import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.proxy.RowCountingProxy;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,8 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,21 +97,18 @@ class ContinuousAuditIT extends AuditedLog {
     Files.writeString(folder.resolve("actions.yaml"), file);
     new UserTableMigrator(writer(), line -> {}).apply(folder, "");
     TableUpdater updater = new TableUpdater(writer(), Runnable::run);
-    AtomicBoolean isFilling = new AtomicBoolean();
-    Supplier<List<TableProgress>> progress =
-        () -> {
-          if (isFilling.get()) {
-            updater.poll();
-          }
-          return updater.progress();
-        };
+    List<TableProgress> progress = new ArrayList<>();
     Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
     try (ContinuousAudit audit =
         new ContinuousAudit(
-            connections, Optional.empty(), progress, NEVER_DUE, 100, new FakeSleeper())) {
+            connections, Optional.empty(), () -> progress, NEVER_DUE, 100, new FakeSleeper())) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
       assertThat(status().problems()).anyMatch(line -> line.contains("audited_own.actions"));
-      isFilling.set(true);
+      updater.poll();
+      // This worker goes on reporting the table as complete, and repairs nothing.
+      progress.add(
+          new TableProgress(
+              updater.progress().get(0).id(), Watermark.at(Long.MAX_VALUE - 1), 0, 0, ""));
       assertThat(audit.poll().orElseThrow().coverage().completeUntil().orElseThrow())
           .isAfter(Instant.EPOCH);
 
