@@ -78,7 +78,7 @@ class TableModelIT {
     return Optional.empty();
   }
 
-  /** Takes the first simpler sequence that fails too, until there is none or the time is up. */
+  /** Shrinks a failing sequence greedily, until it is minimal or the deadline has passed. */
   private Failure shrink(Engine engine, Failure failure) throws IOException {
     for (List<Step> simpler : simplify(failure.steps())) {
       Optional<Failure> smaller = hasTime() ? run(engine, simpler) : Optional.empty();

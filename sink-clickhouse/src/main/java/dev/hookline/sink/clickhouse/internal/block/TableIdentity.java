@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record TableIdentity(
     Shard shard, String id, String uuid, long serverStart, LongSupplier serverClock) {
 
-  /** Returns the table to which a block's shard belongs now; empty if there is none. */
+  /** Returns the current table of a block's shard; empty if the sink no longer lists it. */
   public static Optional<TableIdentity> find(Shard shard, List<TableIdentity> tables) {
     return shard
         .findIn(tables.stream().map(TableIdentity::shard).toList())
