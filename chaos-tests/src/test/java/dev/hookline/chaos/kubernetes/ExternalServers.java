@@ -57,7 +57,7 @@ final class ExternalServers implements AutoCloseable {
 
     int listener = LoopbackPort.free();
     int advertised = expose(listener);
-    Path lib = Checkout.dist().resolve("lib/kafka");
+    Path lib = Checkout.lib("kafka");
     open(KafkaBroker.builder(lib, directory).proxied(listener, advertised).proxyHost(host).start());
     values.put("kafka", Map.of("bootstrapServers", host + ":" + advertised));
 

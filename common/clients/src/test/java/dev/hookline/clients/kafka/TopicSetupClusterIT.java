@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The topics of three brokers, one of which is down. */
 class TopicSetupClusterIT {
 
-  private static final Path LIB = Checkout.dist().resolve("lib/kafka");
+  private static final Path LIB = Checkout.lib("kafka");
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
   @TempDir private Path directory;

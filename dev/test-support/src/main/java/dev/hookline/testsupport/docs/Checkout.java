@@ -28,14 +28,19 @@ public final class Checkout {
                         + " is not in Hookline's checkout: run the test in its module's directory"));
   }
 
-  /** Returns the directory with the jars of the processes, or says how to build it. */
+  /** Returns the directory with the jars of all processes, or says how to build it. */
   public static Path dist() {
-    Path dist = root().resolve("target/dist");
-    if (!Files.isDirectory(dist.resolve("lib"))) {
+    return lib("").getParent();
+  }
+
+  /** Returns the jars of one process, such as {@code kafka}. A partial build has only some. */
+  public static Path lib(String name) {
+    Path lib = root().resolve("target/dist/lib").resolve(name);
+    if (!Files.isDirectory(lib)) {
       throw new IllegalStateException(
-          "this test starts processes from " + dist + ": run ./hookline build first");
+          "this test starts processes from " + lib + ": run ./hookline build first");
     }
-    return dist;
+    return lib;
   }
 
   /** Lists the files under a directory, such as {@code src/main}, in every module. */

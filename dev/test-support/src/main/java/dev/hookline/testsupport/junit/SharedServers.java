@@ -46,8 +46,7 @@ final class SharedServers {
   private ManagedService start(ServerType type) {
     deleteData(type); // may exist from a killed JVM with the same pid
     return switch (type) {
-      case KAFKA ->
-          KafkaBroker.builder(Checkout.dist().resolve("lib").resolve("kafka"), directory).start();
+      case KAFKA -> KafkaBroker.builder(Checkout.lib("kafka"), directory).start();
       case REDIS -> RedisServer.start(directory);
       case POSTGRES -> PostgresServer.start(directory, 0, "", System.err::println);
       case CLICKHOUSE ->

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 class FlinkClusterIT {
-  private static final Path LIB = Checkout.dist().resolve("lib/flink");
+  private static final Path LIB = Checkout.lib("flink");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KafkaBrokerIT {
-  private static final Path LIB = Checkout.dist().resolve("lib/kafka");
+  private static final Path LIB = Checkout.lib("kafka");
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

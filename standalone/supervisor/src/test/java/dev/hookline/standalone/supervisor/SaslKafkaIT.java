@@ -126,7 +126,7 @@ class SaslKafkaIT {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                Checkout.dist().resolve("lib/kafka") + "/*"));
+                Checkout.lib("kafka") + "/*"));
     command.addAll(List.of(arguments));
     return ChildProcess.builder(name, command).log(directory.resolve(name + ".log")).start();
   }
