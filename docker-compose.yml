@@ -101,7 +101,7 @@ x-command: &command
     - ./conf/rules:/opt/hookline/conf/rules:ro
     - ./delivery-metrics/conf/rules:/etc/hookline/application-rules:ro
     - ./conf/tables:/etc/hookline/tables:ro
-    - ./conf/demo-orders.yaml:/opt/hookline/conf/demo-orders.yaml:ro
+    - ./conf/demo-tables:/opt/hookline/conf/demo-tables:ro
     - connections:/var/lib/hookline/connections
     - erasures:/var/lib/hookline/erasures
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"

@@ -1,7 +1,8 @@
-// The typed and derived tables on the Pipeline page. It shows no value of a row.
+// The typed tables, rollups and derived tables on the Pipeline page.
 import { card, cell } from "./alerts.js";
 import { get, poller } from "./api.js";
 import { element, folded, replaceIfChanged } from "./dom.js";
+import { panelViews } from "./panel.js";
 import { snippet } from "./snippet.js";
 import { tableView } from "./table.js";
 import { currentPage, parameter } from "./url.js";
@@ -24,11 +25,11 @@ function columnRow({ name, type, nulls, isAlwaysNull }) {
   return [cell(name), cell(type), cell(nulls, view)];
 }
 
-function summaryCard({ name, about, warning, query, columns }) {
+function summaryCard({ name, about, warning, query, columns, chart }) {
   const empty = columns.filter((column) => column.isAlwaysNull).length;
   const subject = empty === 1 ? "1 column is" : `${empty} columns are`;
-  return card(
-    "",
+  const created = card(
+    chart ? "table" : "",
     name,
     about,
     warning !== "" && element("p", { class: "note" }, warning),
@@ -44,6 +45,18 @@ function summaryCard({ name, about, warning, query, columns }) {
         ),
       ),
   );
+  if (chart) {
+    const panel = { title: name, chart: "bar", unit: "" };
+    const views = panelViews(panel, chart, { actions: created.querySelector(".actions") });
+    created.querySelector(".snippet").before(...views);
+    created.drawn = JSON.stringify([about, query, chart]);
+  }
+  return created;
+}
+
+/** A rendered chart never equals a new element, so charts are compared by their data. */
+function update(old, created) {
+  if (!created.drawn || old.drawn !== created.drawn) replaceIfChanged(old, created);
 }
 
 function messageCard(text) {
@@ -67,6 +80,6 @@ export const watchTableSummaries = poller(async (isOutdated) => {
   if (tableSummaryCards.children.length !== cards.length) {
     tableSummaryCards.replaceChildren(...cards);
   }
-  cards.forEach((created, i) => replaceIfChanged(tableSummaryCards.children[i], created));
+  cards.forEach((created, i) => update(tableSummaryCards.children[i], created));
   return delay;
 });

@@ -82,6 +82,7 @@ function colour(name) {
 
 function axisText({ name, label }, text) {
   if (name !== "period_start") return text;
+  if (["hour", "minute"].includes(label)) return text.slice(-5);
   const [year, month, day] = text.split("-").map(Number);
   if (label === "year") return year;
   return ["day", "week"].includes(label)

@@ -65,7 +65,7 @@ public final class PipelineApi {
   private static List<TableSummary> tables(ApiRequest request) {
     String org = request.required("org");
     return new TableSummaryReader(request.clickhouse())
-        .read(org, request.configured().read().getOrDefault(org, Set.of()));
+        .read(org, request.configured().read().getOrDefault(org, Set.of()), request.people());
   }
 
   /** Returns the organisations to choose from, and the chosen one. */

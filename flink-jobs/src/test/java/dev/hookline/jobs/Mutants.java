@@ -166,7 +166,8 @@ final class Mutants {
         ContentHash.of(body),
         body,
         identified.eventTime(),
-        identified.retriesDiffer());
+        identified.retriesDiffer(),
+        0);
   }
 
   private static JsonNode raw(String json) {

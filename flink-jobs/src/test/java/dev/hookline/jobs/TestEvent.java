@@ -128,7 +128,8 @@ public record TestEvent(
             "",
             1,
             offset,
-            false),
+            false,
+            0),
         new Subject(
             "closed", 5, "octo/repo", new Actor("9", "ada", ActorKind.HUMAN), "pull_request:1"),
         new EventTime(

@@ -1,8 +1,12 @@
 package dev.hookline.tables;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
+import dev.hookline.tables.aggregate.AggregateStore;
 import dev.hookline.tables.derived.DerivedTableRefresher;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedColumn;
@@ -17,6 +21,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What an erasure and the retention do to the users' tables, whatever their kind. Each step is
@@ -25,7 +30,8 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>{@link #beforePayloadRemoval} and {@link #afterPayloadRemoval}, while it erases the events;
  *   <li>{@link #erase} for each of the {@link #storedTables};
- *   <li>{@link #refreshOrEmpty} or {@link #tryRefresh}, for the tables computed from the others.
+ *   <li>{@link #refreshOrEmpty}, or {@link #rebuildAggregates} and {@link #tryRefresh}, for the
+ *       tables computed from the others.
  * </ol>
  */
 public final class TableErasure {
@@ -117,8 +123,33 @@ public final class TableErasure {
     return eraser.map(rows -> rows.erase(scope, warnings)).orElse(0L);
   }
 
-  /** Refreshes the computed tables, and empties those that take over {@link #REFRESH_WAIT}. */
+  /**
+   * Rebuilds the aggregates of some {@link #storedTables}, and empties those whose rebuild fails.
+   */
+  public void rebuildAggregates(Predicate<String> storedTables) {
+    for (Aggregate aggregate : AggregateCatalog.list(writer)) {
+      if (storedTables.test(aggregate.input().storedName())) {
+        AggregateStore store = new AggregateStore(writer, aggregate);
+        try {
+          store.rebuild();
+        } catch (HooklineException e) {
+          store.empty();
+          // The error is left out, because it can quote an erased value.
+          warnings.accept(
+              "emptied "
+                  + aggregate.view(writer.database())
+                  + ", because its rebuild failed; the worker tries again, see 'hookline status'");
+        }
+      }
+    }
+  }
+
+  /**
+   * Computes all aggregates and derived tables again, and empties the derived tables that take over
+   * {@link #REFRESH_WAIT}.
+   */
   public void refreshOrEmpty() {
+    rebuildAggregates(table -> true);
     refresher.refreshOrEmpty(REFRESH_WAIT);
   }
 

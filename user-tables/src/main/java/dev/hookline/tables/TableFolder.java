@@ -1,5 +1,7 @@
 package dev.hookline.tables;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.HooklineException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +31,16 @@ public record TableFolder(Path path, List<Path> entries) {
     return entries.stream()
         .filter(file -> file.getFileName().toString().matches("[^.].*\\." + extension))
         .toList();
+  }
+
+  /** Returns whether a YAML file has a rollup's keys. Whoever loads the file reports its errors. */
+  static boolean isRollup(Path file) {
+    try {
+      JsonNode keys = new YAMLMapper().readTree(file.toFile());
+      return !keys.has("source") && (keys.has("from") || keys.has("window"));
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   static String tableName(Path file) {

@@ -8,7 +8,7 @@ package dev.hookline.tables;
  * @param refreshedAt the start of the refresh that the watermark describes; 0 if the table has no
  *     schedule
  * @param generation changes whenever rows behind the watermark may have changed, as in a backfill,
- *     so that the tables downstream are computed again
+ *     so that the tables downstream are computed again; 0 while they are still changing
  * @param failure why the table cannot be completed, and what to do; else an empty string. It quotes
  *     no payload
  */

@@ -1,6 +1,10 @@
 package dev.hookline.tables;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
+import dev.hookline.tables.aggregate.AggregateCatalog.Snapshot;
+import dev.hookline.tables.aggregate.AggregateUpdater;
 import dev.hookline.tables.derived.DerivedTable;
 import dev.hookline.tables.derived.DerivedTableTracker;
 import dev.hookline.tables.typed.EventPosition;
@@ -26,15 +30,21 @@ public final class TableUpdater {
 
   private final ClickHouseClient writer;
   private final Executor executor;
+  private final Executor aggregateExecutor;
   private final Map<TypedTable, TypedTableUpdater> typed = new ConcurrentHashMap<>();
+  private final Map<Aggregate, AggregateUpdater> aggregates = new ConcurrentHashMap<>();
   private final Map<String, DerivedTableTracker> derived = new HashMap<>();
   private volatile List<TableProgress> derivedProgress = List.of();
   private volatile boolean hasPolled;
 
-  /** Creates an updater whose fills run on the executor. It does not contact ClickHouse. */
-  public TableUpdater(ClickHouseClient writer, Executor executor) {
+  /**
+   * Creates an updater, without contacting ClickHouse. The aggregates have their own executor, so
+   * that slow rollups delay no typed table.
+   */
+  public TableUpdater(ClickHouseClient writer, Executor executor, Executor aggregateExecutor) {
     this.writer = writer;
     this.executor = executor;
+    this.aggregateExecutor = aggregateExecutor;
   }
 
   /**
@@ -56,14 +66,16 @@ public final class TableUpdater {
 
   /** Returns what is known about the tables, for {@link UserTables#states}. */
   public List<TableProgress> progress() {
-    Stream<TableProgress> ofTyped = typed.values().stream().map(TypedTableUpdater::progress);
-    return hasPolled ? Stream.concat(ofTyped, derivedProgress.stream()).toList() : List.of();
+    return hasPolled
+        ? Stream.concat(storedProgress().values().stream(), derivedProgress.stream()).toList()
+        : List.of();
   }
 
   /** Returns the error of each table that cannot be filled. It may quote a payload. */
   public List<String> errors() {
-    return typed.values().stream()
-        .map(TypedTableUpdater::error)
+    return Stream.concat(
+            typed.values().stream().map(TypedTableUpdater::error),
+            aggregates.values().stream().map(AggregateUpdater::error))
         .filter(error -> !error.isEmpty())
         .toList();
   }
@@ -71,6 +83,7 @@ public final class TableUpdater {
   private void pollTypedTables() {
     List<TypedTable> tables = TypedTables.list(writer);
     typed.keySet().retainAll(tables);
+    aggregates.keySet().removeIf(aggregate -> !tables.contains(aggregate.input()));
     if (!tables.isEmpty()) {
       EventPosition position = EventPosition.read(writer);
       for (TypedTable table : tables) {
@@ -78,12 +91,37 @@ public final class TableUpdater {
             .computeIfAbsent(table, added -> new TypedTableUpdater(writer, table))
             .startIfIdle(position, executor);
       }
+      pollAggregates(position.replicated());
     }
   }
 
+  private void pollAggregates(boolean isReplicated) {
+    Map<TypedTable, TableProgress> inputs = new HashMap<>();
+    typed.forEach((table, updater) -> inputs.put(table, updater.progress()));
+    List<Snapshot> snapshots = AggregateCatalog.snapshots(writer);
+    aggregates.keySet().retainAll(snapshots.stream().map(Snapshot::aggregate).toList());
+    for (Snapshot snapshot : snapshots) {
+      TableProgress input = inputs.get(snapshot.aggregate().input());
+      if (input != null) {
+        aggregates
+            .computeIfAbsent(snapshot.aggregate(), added -> new AggregateUpdater(writer, snapshot))
+            .startIfIdle(snapshot, input, isReplicated, aggregateExecutor);
+      }
+    }
+  }
+
+  /** Returns the progress of the typed tables and the aggregates, by their stored names. */
+  private Map<String, TableProgress> storedProgress() {
+    Map<String, TableProgress> progress = new HashMap<>();
+    typed.forEach((table, updater) -> progress.put(table.storedName(), updater.progress()));
+    aggregates.values().stream()
+        .map(AggregateUpdater::progress)
+        .forEach(aggregate -> progress.put(aggregate.id(), aggregate));
+    return progress;
+  }
+
   private void pollDerivedTables() {
-    Map<String, TableProgress> inputs = new HashMap<>();
-    typed.forEach((table, updater) -> inputs.put(table.name(), updater.progress()));
+    Map<String, TableProgress> inputs = storedProgress();
     List<DerivedTable> tables = DerivedTable.list(writer);
     derived.keySet().retainAll(tables.stream().map(DerivedTable::uuid).toList());
     long now = tables.isEmpty() ? 0 : new UserTables(writer).now();

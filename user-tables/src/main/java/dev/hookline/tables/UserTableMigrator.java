@@ -4,22 +4,26 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.tables.aggregate.AggregateMigrator;
+import dev.hookline.tables.aggregate.RollupFile;
 import dev.hookline.tables.derived.DerivedTable;
 import dev.hookline.tables.derived.DerivedTableMigrator;
+import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTableFile;
 import dev.hookline.tables.typed.TypedTableMigrator;
 import dev.hookline.tables.typed.TypedTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Makes the users' tables match the files of a folder. The typed tables come first, because derived
- * tables may read them. An invalid file keeps its old table, and stops no other file.
+ * Makes the users' tables match the files of a folder. The typed tables come first, then their
+ * aggregates, and then the derived tables, which may read both. An invalid file keeps its old
+ * table, and stops no other file.
  */
 public final class UserTableMigrator {
 
@@ -48,13 +52,19 @@ public final class UserTableMigrator {
     Path path = directory.toAbsolutePath().normalize();
     TypedTableMigrator typed = new TypedTableMigrator(client, cluster, report);
     DerivedTableMigrator derived = new DerivedTableMigrator(client, report);
+    AggregateMigrator aggregates = new AggregateMigrator(client, cluster, report);
     try {
       typed.upgrade();
       if (Files.isDirectory(path)) {
         TableFolder folder = TableFolder.read(path);
         derived.dropObsolete(folder);
-        applyTypedTables(folder, typed);
+        Map<String, Path> files = yamlFiles(folder);
+        aggregates.dropRollupsExcept(files.keySet(), folder);
+        Map<String, Path> rollups = applyTypedTables(folder, files, typed);
+        applyAggregates(typed.shownTables(), rollups, aggregates);
         applyDerivedTables(folder, derived);
+      } else {
+        applyAggregates(typed.shownTables(), Map.of(), aggregates);
       }
     } catch (IOException | HooklineException e) {
       reportError(path + ": " + reason(e));
@@ -62,29 +72,73 @@ public final class UserTableMigrator {
     return !hasFailed;
   }
 
-  private void applyTypedTables(TableFolder folder, TypedTableMigrator migrator) {
-    Set<String> names = new HashSet<>();
+  private Map<String, Path> yamlFiles(TableFolder folder) {
+    Map<String, Path> files = new LinkedHashMap<>();
     for (Path file : folder.files("ya?ml")) {
-      try {
-        String name = TableFolder.tableName(file);
-        if (!names.add(name)) {
-          throw HooklineException.error("another file has the same name; rename it");
-        }
-        // A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails.
-        if (!Files.isRegularFile(file) || file.toFile().length() > 0) {
-          migrator.apply(name, Settings.load(file, TypedTableFile.class, Map.of()), file);
-        }
-      } catch (SettingException e) {
-        // Within braces, YAML ends a value at its first comma or bracket.
-        boolean mayBeSplit = e.isMalformed();
-        reportError(e.getMessage() + (mayBeSplit ? " (quote a value that has , or [)" : ""));
-      } catch (HooklineException e) {
-        reportError(file + ": " + reason(e));
-      }
+      attempt(
+          file.toString(),
+          () -> {
+            if (files.putIfAbsent(TableFolder.tableName(file), file) != null) {
+              throw HooklineException.error("another file has the same name; rename it");
+            }
+          });
     }
+    return files;
+  }
+
+  /** Returns the remaining files, which define rollups. */
+  private Map<String, Path> applyTypedTables(
+      TableFolder folder, Map<String, Path> files, TypedTableMigrator migrator) {
+    Map<String, Path> rollups = new LinkedHashMap<>();
+    files.forEach(
+        (name, file) -> {
+          if (TableFolder.isRollup(file)) {
+            rollups.put(name, file);
+          } else if (!Files.isRegularFile(file) || file.toFile().length() > 0) {
+            // A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails.
+            attempt(
+                file.toString(),
+                () ->
+                    migrator.apply(
+                        name, Settings.load(file, TypedTableFile.class, Map.of()), file));
+          }
+        });
     TypedTables.list(client).stream()
-        .filter(table -> !names.contains(table.name()))
+        .filter(table -> !files.containsKey(table.name()))
         .forEach(table -> migrator.hide(table, folder));
+    return rollups;
+  }
+
+  private void applyAggregates(
+      List<TypedTable> tables, Map<String, Path> rollups, AggregateMigrator migrator) {
+    tables.stream()
+        .filter(TypedTable::hasKey)
+        .forEach(
+            table -> attempt(table.name() + TypedTable.CURRENT, () -> migrator.applyState(table)));
+    rollups.forEach(
+        (name, file) ->
+            attempt(
+                file.toString(),
+                () ->
+                    migrator.applyRollup(
+                        name, Settings.load(file, RollupFile.class, Map.of()), file, tables)));
+    for (String view : migrator.dropObsolete(tables)) {
+      reportError(
+          view
+              + " does not match its typed table, so it cannot be read until you correct or delete its file");
+    }
+  }
+
+  private void attempt(String subject, Runnable step) {
+    try {
+      step.run();
+    } catch (SettingException e) {
+      // Within braces, YAML ends a value at its first comma or bracket.
+      boolean mayBeSplit = e.isMalformed();
+      reportError(e.getMessage() + (mayBeSplit ? " (quote a value that has , or [)" : ""));
+    } catch (HooklineException e) {
+      reportError(subject + ": " + reason(e));
+    }
   }
 
   private void applyDerivedTables(TableFolder folder, DerivedTableMigrator migrator) {

@@ -4,6 +4,10 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.TableComparison.Scope;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
+import dev.hookline.tables.aggregate.AggregateCatalog.AggregateView;
+import dev.hookline.tables.aggregate.AggregateStore;
 import dev.hookline.tables.derived.DerivedTable;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.LostRowFinder;
@@ -18,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * What the other modules need of the users' tables, whatever their kind: how complete they are, how
@@ -66,6 +71,7 @@ public final class UserTables {
           new TableState(
               view, view, false, Watermark.UNKNOWN, now, NO_STORED_TABLE.formatted(view)));
     }
+    states.addAll(aggregateStates(reported, typed, now));
     for (DerivedTable table : DerivedTable.list(client)) {
       TableProgress progress = find(reported, table.uuid());
       states.add(
@@ -76,6 +82,39 @@ public final class UserTables {
               progress.watermark(),
               progress.refreshedAt(),
               table.failure()));
+    }
+    return states;
+  }
+
+  private List<TableState> aggregateStates(
+      List<TableProgress> reported, List<TypedTable> typed, long now) {
+    List<TableState> states = new ArrayList<>();
+    List<AggregateView> views = new ArrayList<>(AggregateCatalog.views(client));
+    for (Aggregate aggregate : AggregateCatalog.list(client)) {
+      String table = aggregate.storedName();
+      boolean isShown = views.removeIf(view -> view.storedName().equals(table));
+      TableProgress progress =
+          find(isShown && typed.contains(aggregate.input()) ? reported : List.of(), table);
+      states.add(
+          new TableState(
+              aggregate.view(client.database()),
+              table,
+              false,
+              progress.watermark(),
+              now,
+              progress.failure()));
+    }
+    for (AggregateView view : views) {
+      String name = client.database() + "_own." + view.name();
+      states.add(
+          new TableState(
+              name,
+              name,
+              false,
+              Watermark.UNKNOWN,
+              now,
+              name
+                  + " is not stored. Run 'hookline migrate', and correct its file if that reports an error."));
     }
     return states;
   }
@@ -96,6 +135,20 @@ public final class UserTables {
   }
 
   /**
+   * Compares the current states and the rollups with their typed tables, which it reads in full.
+   */
+  public TableComparison compareAggregates(Scope scope) {
+    return AggregateCatalog.snapshots(client).stream()
+        .map(AggregateCatalog.Snapshot::aggregate)
+        .map(
+            aggregate ->
+                compare(
+                    aggregate.view(client.database()),
+                    () -> new AggregateStore(client, aggregate).compare(scope.receivedBefore())))
+        .reduce(TableComparison.NONE, TableComparison::plus);
+  }
+
+  /**
    * Adds the missing rows now, also of restored events, which the worker would find only in its
    * daily comparison. Afterwards, apply the erasures and {@link #refresh}.
    *
@@ -113,8 +166,8 @@ public final class UserTables {
   }
 
   /**
-   * Computes the tables with a schedule again. The consumer gets a line for each that is emptied
-   * meanwhile.
+   * Computes the aggregates and the derived tables again. The consumer gets a line for each that is
+   * emptied meanwhile.
    */
   public void refresh(Consumer<String> warnings) {
     new TableErasure(client, warnings).refreshOrEmpty();
@@ -143,24 +196,28 @@ public final class UserTables {
 
   private TableComparison audit(
       Scope scope, Predicate<String> names, Function<TypedTableAuditor, TableComparison> check) {
-    TableComparison all = TableComparison.NONE;
-    for (TypedTable table : TypedTables.list(client)) {
-      try {
-        if (names.test(view(table))) {
-          all = all.plus(check.apply(new TypedTableAuditor(client, table, scope)));
-        }
-      } catch (ClickHouseException e) {
-        if (!e.isRejected()) {
-          throw e;
-        }
-        // The analyst reads the audit's report, and the error's message can quote a payload.
-        String example =
-            "%s cannot be read (ClickHouse's error %d); see 'hookline status'"
-                .formatted(view(table), e.code());
-        all = all.plus(new TableComparison(0, 0, 1, List.of(example)));
+    return TypedTables.list(client).stream()
+        .filter(table -> names.test(view(table)))
+        .map(
+            table ->
+                compare(
+                    view(table), () -> check.apply(new TypedTableAuditor(client, table, scope))))
+        .reduce(TableComparison.NONE, TableComparison::plus);
+  }
+
+  private static TableComparison compare(String view, Supplier<TableComparison> check) {
+    try {
+      return check.get();
+    } catch (ClickHouseException e) {
+      if (!e.isRejected()) {
+        throw e;
       }
+      // The analyst reads the audit's report, and the error's message can quote a payload.
+      String example =
+          "%s cannot be read (ClickHouse's error %d); see 'hookline status'"
+              .formatted(view, e.code());
+      return new TableComparison(0, 0, 1, List.of(example));
     }
-    return all;
   }
 
   private String view(TypedTable table) {

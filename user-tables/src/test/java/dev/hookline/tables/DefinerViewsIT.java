@@ -42,7 +42,7 @@ class DefinerViewsIT {
   private static final String VIEWS =
       """
       SELECT database || '.' || name FROM system.tables
-      WHERE position(create_table_query, 'SQL SECURITY DEFINER') > 0 OR position(create_table_query, 'SQL SECURITY NONE') > 0
+      WHERE (position(create_table_query, 'SQL SECURITY DEFINER') > 0 AND NOT startsWith(name, 'typed_')) OR position(create_table_query, 'SQL SECURITY NONE') > 0
           OR (database = 'hookline_own' AND endsWith(engine, 'View'))""";
 
   private static final String TEXT_SETTINGS =
@@ -82,6 +82,8 @@ class DefinerViewsIT {
           "source: shop\nkey: [n]\ncolumns: {n: {path: n, type: Int64}}");
     }
     Files.writeString(folder.resolve("derived.sql"), "-- every: 1d\nSELECT org FROM v_events");
+    Files.writeString(
+        folder.resolve("rollup.yaml"), "{from: sales, window: 1d, columns: {n: sum(n)}}");
     UserTableMigrator tables = new UserTableMigrator(migration, line -> {});
     assertThat(tables.apply(folder, "")).isTrue();
     // The view of a typed table in 0.4.0. Its upgrade must not depend on the file.
@@ -130,6 +132,18 @@ class DefinerViewsIT {
     assertThat(leaks(conditions, "SELECT org FROM %s WHERE %s")).isEmpty();
   }
 
+  @Test
+  void theAnalystCannotRunTheQueryOfARollup() throws Exception {
+    String view = migration.one(Sql.of("SHOW TABLES LIKE 'typed%query'"), String.class);
+    for (int analyzer = 0; analyzer <= 1; analyzer++) {
+      assertThat(
+              asAnalyst(
+                  "SELECT * FROM " + view + "(orgs = ['acme'], first = 0, last = 0, windows = [])",
+                  analyzer))
+          .contains("ACCESS_DENIED");
+    }
+  }
+
   /** Returns the queries whose response has the payload, with either of the two analyzers. */
   private static List<String> leaks(List<String> clauses, String template) throws Exception {
     List<String> views = migration.strings(Sql.of(VIEWS));
@@ -138,6 +152,7 @@ class DefinerViewsIT {
             "hookline.v_events",
             "hookline_own.derived",
             "hookline_own.old",
+            "hookline_own.rollup",
             "hookline_own.sales_current");
     List<String> leaks = new ArrayList<>();
     for (String view : views) {

@@ -134,7 +134,7 @@ class UserTableMigratorIT {
     run(Password.WRITER, "SYSTEM TEST VIEW hookline_own.paid UNSET FAKE TIME");
     insert("5");
 
-    new TableUpdater(as(Password.WRITER), Runnable::run).poll();
+    new TableUpdater(as(Password.WRITER), Runnable::run, Runnable::run).poll();
 
     await()
         .atMost(Duration.ofMinutes(2))

@@ -39,7 +39,7 @@ class UserTablesIT {
   void create() throws IOException {
     shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     tables = new UserTables(shop.writer());
-    updater = new TableUpdater(shop.writer(), Runnable::run);
+    updater = shop.newUpdater();
     shop.store("e1", "{\"cents\": 7, \"l\": [1, null]}");
     shop.store("e2", "{\"cents\": 5}");
   }

@@ -20,10 +20,12 @@ final class UserTablesTask implements PeriodicTask {
   private static final int MAX_CONCURRENT_FILLS = 4;
 
   private final ExecutorService executor = Executors.newFixedThreadPool(MAX_CONCURRENT_FILLS);
+  private final ExecutorService aggregateExecutor =
+      Executors.newFixedThreadPool(MAX_CONCURRENT_FILLS);
   private final TableUpdater updater;
 
   UserTablesTask(ClickHouseClient writer) {
-    this.updater = new TableUpdater(writer, executor);
+    this.updater = new TableUpdater(writer, executor, aggregateExecutor);
   }
 
   @Override
@@ -43,5 +45,6 @@ final class UserTablesTask implements PeriodicTask {
   @Override
   public void close() {
     executor.shutdownNow();
+    aggregateExecutor.shutdownNow();
   }
 }

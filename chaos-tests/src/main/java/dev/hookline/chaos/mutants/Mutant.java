@@ -17,6 +17,8 @@ public enum Mutant {
   BLOCK_REBUILT_INSTEAD_OF_RESENT("NoDuplicates", "ViewsAgree"),
   /** A SummingMergeTree without the block in its key counts the events. */
   VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree"),
+  /** A rollup adds each new typed row to a stored sum. */
+  ROLLUP_THAT_ADDS("PaymentsAgree"),
   /** The status takes a running job for one that writes, however old its last checkpoint is. */
   RUNNING_MEANS_WRITING("StallIsReported"),
   /** An audit claims the time of its start, although it left out what the job had not read. */

@@ -1,6 +1,7 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Observations;
+import dev.hookline.chaos.checker.PaymentsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Sleeper;
@@ -11,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Checks that the typed table has each element of a batch once, with the amount that was sent. An
@@ -30,14 +33,21 @@ final class TypedRowsAgree {
 
   private TypedRowsAgree() {}
 
-  /** Waits for the worker, and compares. The job must have caught up. */
+  /**
+   * Waits for the worker, and compares the table and its aggregates. The job must have caught up.
+   */
   static List<Violation> check(ClickHouseClient reader, Observations observed, Duration timeout)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
+    Supplier<List<Violation>> violations =
+        () ->
+            Stream.concat(
+                    compare(read(reader), observed).stream(),
+                    PaymentsAgree.check(reader, observed).stream())
+                .toList();
     boolean agree =
-        Sleeper.SYSTEM.pollUntil(
-            deadline, Duration.ofSeconds(1), () -> compare(read(reader), observed).isEmpty());
-    return agree ? List.of() : compare(read(reader), observed);
+        Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> violations.get().isEmpty());
+    return agree ? List.of() : violations.get();
   }
 
   private static List<Row> read(ClickHouseClient reader) {

@@ -4,7 +4,6 @@ import dev.hookline.chaos.checker.WrongClock;
 import dev.hookline.chaos.hosts.Hosts;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
-import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
@@ -13,7 +12,6 @@ import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.KafkaAccess;
-import dev.hookline.config.Settings;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.flink.FlinkJob;
@@ -28,14 +26,11 @@ import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.kafka.KafkaCluster;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
-import dev.hookline.tables.typed.TypedTableFile;
-import dev.hookline.tables.typed.TypedTableMigrator;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -174,12 +169,8 @@ public final class ChaosStack implements AutoCloseable {
   /** Migrates an empty ClickHouse, and adds the suite's tables. */
   public void createSchema() {
     migrate();
-    var columns = Map.of("cents", Map.of("path", "cents", "type", "Int64"));
-    var payments =
-        Settings.of(
-            TypedTableFile.class, Map.of("source", ChaosWorkload.BATCH_SOURCE, "columns", columns));
-    new TypedTableMigrator(sql(MigrationSettings.MIGRATION, Password.MIGRATION), "", line -> {})
-        .apply("payments", payments, Path.of("chaos/payments.yaml"));
+    PaymentTables.create(
+        sql(MigrationSettings.MIGRATION, Password.MIGRATION), directory.data("payment-tables"));
     Ledger.create(sql());
     MergeBlocker.apply(sql());
     new BreakableView(sql()).create();

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The schema without the object tables, which are slow to create. */
 public final class EventSchema {
@@ -21,7 +22,10 @@ public final class EventSchema {
   public static void migrate(MigrationSettings settings) {
     Schema pipeline = Schema.pipeline();
     List<Migration> migrations =
-        pipeline.migrations().stream().takeWhile(file -> !file.name().equals("objects")).toList();
+        Stream.concat(
+                pipeline.migrations().stream().takeWhile(file -> !file.name().equals("objects")),
+                pipeline.migrations().stream().filter(file -> file.name().equals("batch_position")))
+            .toList();
     Set<String> available =
         new HashSet<>(new Schema(pipeline.name(), migrations, List.of()).tables());
     List<View> views = new ArrayList<>();

@@ -180,8 +180,14 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     ObjectNode body = mapper.createObjectNode().put("id", id).put("type", "paid");
     body.put("time", time == 0 ? null : Instant.ofEpochMilli(time).toString());
     body.put("note", RandomText.any(random));
+    body.put("account", account(org + ":" + BATCH_SOURCE + ":" + id));
     body.put("cents", cents(org + ":" + BATCH_SOURCE + ":" + id));
     return ExpectedEvent.row(BATCH_SOURCE, "paid", body, time);
+  }
+
+  /** Returns the object that an element of a batch is about. */
+  public static int account(String identity) {
+    return Math.floorMod(identity.hashCode(), 7);
   }
 
   /** Returns the amount that an element of a batch is sent with. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Checker;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.ClaimsAreTrue;
+import dev.hookline.chaos.checker.PaymentsAgree;
 import dev.hookline.chaos.checker.StallIsReported;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.testsupport.docs.Checkout;
@@ -37,7 +38,7 @@ class MutantsTest {
     List<String> checkers =
         Stream.concat(
                 Checkers.all().stream().map(Checker::name),
-                Stream.of(ClaimsAreTrue.NAME, StallIsReported.NAME))
+                Stream.of(PaymentsAgree.NAME, ClaimsAreTrue.NAME, StallIsReported.NAME))
             .toList();
     assertThat(Mutant.values())
         .allSatisfy(mutant -> assertThat(mutant.caughtBy()).isNotEmpty().isSubsetOf(checkers));

@@ -107,7 +107,8 @@ class ExpectedEventTest {
             ContentHash.of(request.body()),
             request.body(),
             eventTime,
-            false);
+            false,
+            0);
     return job.normalize(record, 0, 0);
   }
 }

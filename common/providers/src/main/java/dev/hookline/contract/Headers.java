@@ -36,6 +36,9 @@ public final class Headers {
   /** Optional: {@code true} if {@link WebhookRecord#retriesDiffer()}. */
   public static final String RETRIES_DIFFER = "hookline-retries-differ";
 
+  /** Optional: {@link WebhookRecord#batchPosition()} unless it is 0, decimal. */
+  public static final String BATCH_POSITION = "hookline-batch-position";
+
   /** Only in the dead-letter topic: {@link RejectReason#wireName()}. */
   public static final String REJECT_REASON = "hookline-reject-reason";
 

@@ -42,6 +42,9 @@ public final class RecordCodec {
     if (record.retriesDiffer()) {
       put(headers, Headers.RETRIES_DIFFER, "true");
     }
+    if (record.batchPosition() > 0) {
+      put(headers, Headers.BATCH_POSITION, Integer.toString(record.batchPosition()));
+    }
     return new WireRecord(record.identity().toString().getBytes(UTF_8), headers, record.body());
   }
 
@@ -93,7 +96,10 @@ public final class RecordCodec {
           wire.headers().get(Headers.EVENT_TIME) == null
               ? Optional.empty()
               : Optional.of(time(wire, Headers.EVENT_TIME)),
-          Arrays.equals(wire.headers().get(Headers.RETRIES_DIFFER), "true".getBytes(UTF_8)));
+          Arrays.equals(wire.headers().get(Headers.RETRIES_DIFFER), "true".getBytes(UTF_8)),
+          wire.headers().get(Headers.BATCH_POSITION) == null
+              ? 0
+              : Integer.parseInt(header(wire, Headers.BATCH_POSITION)));
     } catch (IllegalArgumentException e) {
       throw new InvalidRecordException(RejectReason.INVALID_HEADER, e.getMessage());
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
  *     other sources, because the job reads their time from the body.
  * @param retriesDiffer whether the sender may change the body when it retries. If so, a different
  *     body under the same identity is a duplicate rather than a conflict.
+ * @param batchPosition the index of the element in its batch, 0 to 65,535; 0 for a single event
  */
 public record WebhookRecord(
     EventIdentity identity,
@@ -33,7 +34,8 @@ public record WebhookRecord(
     String contentHash,
     byte[] body,
     Optional<Instant> eventTime,
-    boolean retriesDiffer) {
+    boolean retriesDiffer,
+    int batchPosition) {
   /** The maximum length of the event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
@@ -52,6 +54,9 @@ public record WebhookRecord(
     validateLabel("hook id", hookId, 0);
     validateLabel("delivery id", deliveryId, 0);
     validateLabel("event type", eventType, 1);
+    if (batchPosition < 0 || batchPosition > 0xFFFF) {
+      throw new IllegalArgumentException("batch position must be 0 to 65535; got " + batchPosition);
+    }
     if (!HEX.matches(contentHash, 64, 64)) {
       throw new IllegalArgumentException("content hash must be 64 lower-case hex digits");
     }
@@ -81,7 +86,8 @@ public record WebhookRecord(
         contentHash,
         body,
         Optional.empty(),
-        false);
+        false,
+        0);
   }
 
   private static void validateLabel(String name, String value, int minLength) {
@@ -105,7 +111,8 @@ public record WebhookRecord(
         && contentHash.equals(that.contentHash)
         && Arrays.equals(body, that.body)
         && eventTime.equals(that.eventTime)
-        && retriesDiffer == that.retriesDiffer;
+        && retriesDiffer == that.retriesDiffer
+        && batchPosition == that.batchPosition;
   }
 
   @Override

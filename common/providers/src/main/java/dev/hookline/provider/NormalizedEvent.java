@@ -31,7 +31,7 @@ public record NormalizedEvent(
     List<ModelObject> objects) {
   /**
    * The delivery's metadata, stored in the event_type, delivery_id, hook_id, received_at,
-   * content_hash, topic_id, kafka_partition and kafka_offset columns.
+   * batch_position, content_hash, topic_id, kafka_partition and kafka_offset columns.
    *
    * @param deliveryId empty if the provider sends none
    * @param hookId empty if the provider sends none
@@ -49,7 +49,8 @@ public record NormalizedEvent(
       String topicId,
       int kafkaPartition,
       long kafkaOffset,
-      boolean retriesDiffer) {}
+      boolean retriesDiffer,
+      int batchPosition) {}
 
   /**
    * What happened, where, and who did it, stored in the action, repo_id, repo_name, actor_id,
@@ -161,7 +162,8 @@ public record NormalizedEvent(
             topicId,
             receipt.kafkaPartition(),
             receipt.kafkaOffset(),
-            receipt.retriesDiffer());
+            receipt.retriesDiffer(),
+            receipt.batchPosition());
     return new NormalizedEvent(
         identity, receiptInTopic, subject, time, credit, payload, importKeys, objects);
   }

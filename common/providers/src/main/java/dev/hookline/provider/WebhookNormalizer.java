@@ -190,6 +190,7 @@ public final class WebhookNormalizer implements Normalizer {
         /* topicId= */ "",
         partition,
         offset,
-        record.retriesDiffer());
+        record.retriesDiffer(),
+        record.batchPosition());
   }
 }

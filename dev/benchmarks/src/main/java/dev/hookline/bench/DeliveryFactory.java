@@ -126,7 +126,8 @@ public final class DeliveryFactory {
             ContentHash.of(body),
             body,
             Optional.of(now),
-            /* retriesDiffer= */ false));
+            /* retriesDiffer= */ false,
+            /* batchPosition= */ 0));
   }
 
   /** Creates a producer with the gateway's settings, but with longer timeouts. */

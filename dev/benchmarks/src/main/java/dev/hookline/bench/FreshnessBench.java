@@ -5,12 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.config.Settings;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.supervisor.Supervisor;
-import dev.hookline.tables.typed.TypedTableFile;
-import dev.hookline.tables.typed.TypedTableMigrator;
+import dev.hookline.tables.UserTableMigrator;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,9 +42,12 @@ public final class FreshnessBench extends Benchmark {
   private static final Sql TYPED_EVENTS =
       Sql.of("SELECT event_id FROM hookline_own.stars WHERE event_id IN {ids:Array(String)}");
 
+  private static final Sql ROLLUP_EVENTS =
+      Sql.of("SELECT event_id FROM hookline_own.daily_stars WHERE event_id IN {ids:Array(String)}");
+
   @Option(
       names = "--typed",
-      description = "Compare when a row appears in a typed table and in v_events.")
+      description = "Compare when a row appears in v_events, in a typed table and in a rollup.")
   private boolean typed;
 
   @Option(names = "--events", paramLabel = "N", description = "Events to send, one every 0.7 s.")
@@ -84,19 +86,20 @@ public final class FreshnessBench extends Benchmark {
     return sendAndAwait(events, visible);
   }
 
-  private void measureTyped(DataDirectory directory) throws InterruptedException {
+  private void measureTyped(DataDirectory directory) throws IOException, InterruptedException {
     try (Supervisor stack = startStack(directory, /* sync= */ true)) {
       ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
-      Map<String, Object> file =
-          Map.of(
-              "source",
-              "github",
-              "columns",
-              Map.of("id", Map.of("path", "repository.id", "type", "Int64")));
-      new TypedTableMigrator(client, "", this::progress)
-          .apply("stars", Settings.of(TypedTableFile.class, file), Path.of("bench/stars.yaml"));
+      Path folder = Files.createDirectories(directory.data("tables"));
+      Files.writeString(
+          folder.resolve("stars.yaml"),
+          "{source: github, columns: {id: {path: repository.id, type: Int64}}}");
+      Files.writeString(
+          folder.resolve("daily_stars.yaml"),
+          "{from: stars, window: 1d, groupBy: event_id, columns: {stars: count()}}");
+      new UserTableMigrator(client, this::progress).apply(folder, "");
       report.add("v_events: median, s", percentile(measure(stack, VISIBLE_EVENTS), 50));
       report.atMost("typed table: median, s", percentile(measure(stack, TYPED_EVENTS), 50), 5);
+      report.atMost("rollup: median, s", percentile(measure(stack, ROLLUP_EVENTS), 50), 10);
     }
   }
 

@@ -49,6 +49,7 @@ public final class EventRows {
           Column.of("contributions", "Map(LowCardinality(String), Int64)"),
           Column.of("hourly_off", "UInt8"),
           Column.of("import_keys", "Array(Int64)"),
+          Column.of("batch_position", "UInt16"),
           Column.of("payload", "Nullable(String)"),
           Column.of("payload_size", "UInt64"),
           Column.of("version", "UInt64"));
@@ -108,6 +109,7 @@ public final class EventRows {
         .map("contributions", contributions(event))
         .integer("hourly_off", hourlyOff ? 1 : 0)
         .array("import_keys", event.importKeys())
+        .integer("batch_position", receipt.batchPosition())
         .value("payload", event.payload().json())
         .integer("payload_size", event.payload().size())
         .integer("version", version(receipt.receivedAt()));

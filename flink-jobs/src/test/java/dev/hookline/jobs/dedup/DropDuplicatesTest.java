@@ -118,7 +118,8 @@ class DropDuplicatesTest {
             ContentHash.of(body),
             body,
             Optional.of(TIME),
-            retriesDiffer);
+            retriesDiffer,
+            0);
     NormalizeResult result = new WebhookNormalizer(TestEvent.LATENESS).normalize(record, 0, 0);
     return new EventEncoder(/* hourlyActivity= */ true)
         .encode(((NormalizeResult.Normalized) result).event());

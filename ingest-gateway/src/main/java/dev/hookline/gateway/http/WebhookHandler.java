@@ -190,10 +190,12 @@ final class WebhookHandler {
     // The batch's claim includes the event ids, so the same body is not treated as a duplicate if a
     // changed source description gives its elements different ids.
     MessageDigest digest = ContentHash.sha256();
-    for (Slice slice : slices) {
+    for (int position = 0; position < slices.size(); position++) {
+      Slice slice = slices.get(position);
       byte[] payload = slice.payload(batch.body());
       Identified identified = provider.identifyElement(batch.headers(), payload);
-      WebhookRecord record = record(batch.withBody(payload), ContentType.JSON, identified);
+      WebhookRecord record =
+          record(batch.withBody(payload), ContentType.JSON, identified, position);
       if (!recordLimit.fits(record)) {
         return tooLarge("at byte " + slice.start() + ", the element", record);
       }
@@ -265,7 +267,7 @@ final class WebhookHandler {
     if (result instanceof Identification.Handshake handshake) {
       return PendingResponse.of(WebhookResponse.handshake(handshake.field(), handshake.value()));
     }
-    WebhookRecord record = record(delivery, contentType, (Identified) result);
+    WebhookRecord record = record(delivery, contentType, (Identified) result, 0);
     if (!recordLimit.fits(record)) {
       return tooLarge("the body", record);
     }
@@ -367,7 +369,7 @@ final class WebhookHandler {
   }
 
   private static WebhookRecord record(
-      Delivery delivery, ContentType contentType, Identified identified) {
+      Delivery delivery, ContentType contentType, Identified identified, int batchPosition) {
     return new WebhookRecord(
         new EventIdentity(delivery.org(), delivery.source(), identified.eventId()),
         identified.hookId(),
@@ -378,6 +380,7 @@ final class WebhookHandler {
         ContentHash.of(delivery.body()),
         delivery.body(),
         identified.eventTime(),
-        identified.retriesDiffer());
+        identified.retriesDiffer(),
+        batchPosition);
   }
 }

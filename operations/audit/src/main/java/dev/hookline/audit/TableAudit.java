@@ -34,10 +34,23 @@ final class TableAudit {
     this.tables = new UserTables(clickHouse);
   }
 
-  /** Compares rows and values. It waits for missing rows as long as the worker is adding some. */
+  /**
+   * Compares rows, values and aggregates. It waits for missing rows as long as the worker is adding
+   * some.
+   */
   AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
     Scope scope = scope(events, events.since().isPresent());
-    TableComparison rows = tables.compareRows(scope, name -> true);
+    TableComparison rows = awaitWorker(() -> tables.compareRows(scope, name -> true), waits);
+    TableComparison values = tables.compareValues(scope);
+    TableComparison aggregates = awaitWorker(() -> tables.compareAggregates(scope), waits);
+    return events.with(
+        rows.plus(values.differing() == 0 ? values : tables.compareValues(scope)).plus(aggregates),
+        events.coverage());
+  }
+
+  private static TableComparison awaitWorker(Supplier<TableComparison> comparison, WaitBudget waits)
+      throws InterruptedException {
+    TableComparison rows = comparison.get();
     Duration idle = Duration.ZERO;
     // Any difference is checked again, because a query does not read two tables at one instant.
     boolean isFinal = rows.differing() == 0;
@@ -45,14 +58,11 @@ final class TableAudit {
       Duration pause = POLL_INTERVAL.plus(idle);
       boolean hasTimeLeft = waits.sleep(pause);
       long missingBefore = rows.missing();
-      rows = tables.compareRows(scope, name -> true);
+      rows = comparison.get();
       idle = rows.missing() < missingBefore ? Duration.ZERO : idle.plus(pause);
       isFinal = rows.missing() == 0 || idle.compareTo(MAX_IDLE_TIME) >= 0 || !hasTimeLeft;
     }
-    TableComparison values = tables.compareValues(scope);
-    return events.with(
-        rows.plus(values.differing() == 0 ? values : tables.compareValues(scope)),
-        events.coverage());
+    return rows;
   }
 
   /**

@@ -96,7 +96,7 @@ class ContinuousAuditIT extends AuditedLog {
     String file = "source: github\ncolumns: {action: {path: action, type: String}}";
     Files.writeString(folder.resolve("actions.yaml"), file);
     new UserTableMigrator(writer(), line -> {}).apply(folder, "");
-    TableUpdater updater = new TableUpdater(writer(), Runnable::run);
+    TableUpdater updater = new TableUpdater(writer(), Runnable::run, Runnable::run);
     List<TableProgress> progress = new ArrayList<>();
     Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
     try (ContinuousAudit audit =

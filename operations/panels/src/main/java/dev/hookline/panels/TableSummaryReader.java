@@ -63,12 +63,13 @@ public final class TableSummaryReader {
   }
 
   /**
-   * Returns the typed tables with the rows of one organisation, and then the derived tables.
+   * Returns the typed tables with the rows of one organisation, each followed by its rollups, and
+   * then the derived tables.
    *
    * @param sources the organisation's configured sources. A typed table without its rows is left
    *     out, unless it has one of these
    */
-  public List<TableSummary> read(String org, Set<String> sources) {
+  public List<TableSummary> read(String org, Set<String> sources, PeopleVisibility people) {
     List<TableSummary> summaries = new ArrayList<>();
     for (TypedTable table : TypedTables.list(clickhouse)) {
       ResultRow counts =
@@ -81,6 +82,7 @@ public final class TableSummaryReader {
           || counts.number("rows") > 0
           || !Collections.disjoint(sources, table.sources())) {
         summaries.add(typed(table, org, counts));
+        summaries.addAll(new RollupChartReader(clickhouse, org, people).read(table));
       }
     }
     ResultRow.query(clickhouse, Sql.of(DERIVED_TABLES).bind("own", ownDatabase()))
@@ -125,7 +127,7 @@ public final class TableSummaryReader {
     }
     long rows = counts.number("rows");
     String about =
-        ("Typed table: %s of %s%s. Each event from %s is a row, which also has org, event_id, event_type and event_time."
+        ("Typed table: %s of %s%s. Each event from %s is a row, which also has org, event_id, event_type, event_time and received_at."
                 + " A value is NULL if it is missing, does not fit the type, or was erased.")
             .formatted(
                 Numbers.count(rows, "row"),

@@ -50,6 +50,9 @@ class TableSummaryReaderIT {
     tables.apply(folder, "");
     run("SYSTEM STOP MERGES typed_paid");
     Files.writeString(folder.resolve("paid.yaml"), FILE.formatted("paid", "cents"));
+    Files.writeString(
+        folder.resolve("daily.yaml"),
+        "{from: paid, window: 1d, groupBy: cents, columns: {label: any(org), last: count()}}");
     tables.apply(folder, "");
     run("ALTER TABLE typed_broken DROP COLUMN readable");
   }
@@ -57,27 +60,42 @@ class TableSummaryReaderIT {
   @AfterAll
   static void dropTables() {
     run("DROP DATABASE IF EXISTS " + database.name() + "_own SYNC");
-    run("DROP TABLE IF EXISTS typed_paid, typed_broken SYNC");
+    database
+        .writer()
+        .strings(Sql.of("SHOW TABLES LIKE 'typed%'"))
+        .forEach(table -> run("DROP TABLE " + table + " SYNC"));
   }
 
   @Test
   void aTypedTableCountsWhatItsViewHasForTheOrganisation() {
-    TableSummary paid = summaries.read("acme", Set.of()).get(1);
+    TableSummary paid = summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(1);
 
     assertThat(paid.about()).contains("3 rows of acme, the newest received 3 d ago");
     assertThat(paid.warning()).startsWith("1 payload could not be read");
     assertThat(paid.columns()).containsExactly(new ColumnSummary("cents", "Int64", 2, false));
-    assertThat(summaries.read("new", Set.of("custom-pay")).get(1).about())
+    assertThat(summaries.read("new", Set.of("custom-pay"), PeopleVisibility.HIDDEN).get(1).about())
         .contains("0 rows of new.");
-    assertThat(summaries.read("stranger", Set.of()))
+    assertThat(summaries.read("stranger", Set.of(), PeopleVisibility.HIDDEN))
         .extracting(TableSummary::name)
         .doesNotContain("migrated_own.paid");
     assertThat(summaries.unreadablePayloads().get(1)).startsWith("migrated_own.paid: 2 payloads");
   }
 
   @Test
+  void aRollupIsDrawnAndNamesItsGroupsOnlyWithPeople() {
+    ResultTable chart = summaries.read("acme", Set.of(), PeopleVisibility.VISIBLE).get(2).chart();
+    assertThat(chart.columns())
+        .extracting(ResultTable.Column::label)
+        .containsExactly("day", "NULL", "5");
+    assertThat(chart.rows().get(29)).extracting(Cell::text).containsExactly("1970-01-01", "2", "1");
+    assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(2).chart().columns())
+        .extracting(ResultTable.Column::name)
+        .containsExactly("period_start", "group 1", "group 2");
+  }
+
+  @Test
   void anOwnTableIsCountedAsAWhole() {
-    TableSummary totals = summaries.read("acme", Set.of()).get(2);
+    TableSummary totals = summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(3);
 
     assertThat(totals.about())
         .containsPattern("2 rows for all organisations, refreshed \\d+ (s|min) ago");
@@ -89,7 +107,8 @@ class TableSummaryReaderIT {
 
   @Test
   void theCountsOfABrokenTableAreUnknown() {
-    assertThat(summaries.read("acme", Set.of()).get(0).warning()).contains("could not count");
+    assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(0).warning())
+        .contains("could not count");
     assertThat(summaries.unreadablePayloads().get(0)).contains("broken", "could not be counted");
   }
 

@@ -10,6 +10,8 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Durations;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.tables.TableFolder;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
 import java.io.IOException;
@@ -23,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes the derived tables match their files. A new definition gets the prefix {@code _new_}, and
@@ -77,9 +80,7 @@ public final class DerivedTableMigrator {
   public void apply(String name, Path file) throws IOException {
     String definition = definition(file);
     String inputs =
-        TypedTables.readBy(definition, client).stream()
-            .map(table -> " " + table.checksum())
-            .collect(Collectors.joining());
+        inputVersions(definition).map(version -> " " + version).collect(Collectors.joining());
     String checksum = ContentHash.of(definition.getBytes(UTF_8)) + inputs;
     String comment = "Managed by hookline migrate: " + file + ", checksum " + checksum;
     Optional<DerivedTable> old =
@@ -117,8 +118,14 @@ public final class DerivedTableMigrator {
   }
 
   private boolean hasChangedInput(DerivedTable table) {
-    return TypedTables.readBy(table.query(), client).stream()
-        .anyMatch(input -> !table.comment().contains(input.checksum()));
+    return inputVersions(table.query()).anyMatch(version -> !table.comment().contains(version));
+  }
+
+  /** Identifies the definitions of the typed tables and aggregates that a query reads. */
+  private Stream<String> inputVersions(String query) {
+    return Stream.concat(
+        TypedTables.readBy(query, client).stream().map(TypedTable::checksum),
+        AggregateCatalog.readBy(query, client).stream().map(Aggregate::storedName));
   }
 
   private boolean hasLostInput(DerivedTable table) {
@@ -147,16 +154,16 @@ public final class DerivedTableMigrator {
     Sql format = Sql.of("SELECT formatQuery({text:String})").bind("text", text);
     String select = client.one(format, String.class);
     require(select.matches("(?s)[(\\s]*(SELECT|WITH)\\b.*"), "the statement must be a SELECT");
-    String withoutTypedTables = select;
-    for (TypedTable typed : TypedTables.list(client)) {
-      withoutTypedTables =
-          withoutTypedTables.replaceAll(
-              database + "\\." + typed.name() + (typed.hasKey() ? "(_current)?" : "") + "\\b", "");
-    }
+    String readable =
+        Stream.concat(
+                TypedTables.list(client).stream().map(TypedTable::name),
+                AggregateCatalog.list(client).stream().map(Aggregate::name))
+            .collect(Collectors.joining("|"));
+    String withoutTypedTables = select.replaceAll(database + "\\.(" + readable + ")(?!\\w|`)", "");
     // After an erasure, the other table could be refreshed later than this table.
     require(
         !withoutTypedTables.contains(database) && !select.matches("(?s).*\\bmerge\\(.*"),
-        "it must not read a derived table, or use merge(); read the views or a typed table");
+        "it must not read a derived table, or use merge(); read the views, a typed table or a rollup");
     return """
         REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()
         DEFINER = hookline_tables SQL SECURITY DEFINER AS (%s)"""

@@ -5,21 +5,24 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableState;
 import dev.hookline.tables.Watermark;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Follows the refreshes of one derived table. The table is as complete as the typed tables that it
- * reads were when its last refresh began.
+ * Follows the refreshes of one derived table. The table is as complete as the typed tables and
+ * aggregates that it reads were when its last refresh began.
  *
  * <p>ClickHouse refreshes on a schedule, which may be days. So the tracker starts a refresh itself
  * if the last one may have read incomplete tables, or if the table was emptied. Not thread-safe.
  */
 public final class DerivedTableTracker {
 
-  /** The combined progress of the typed tables that the query reads. */
+  /** The combined progress of the tables that the query reads. */
   private record Inputs(Watermark watermark, List<Long> generations) {
 
     static final Inputs UNKNOWN = new Inputs(Watermark.UNKNOWN, List.of());
@@ -34,7 +37,7 @@ public final class DerivedTableTracker {
   }
 
   private final ClickHouseClient writer;
-  private final List<String> typedTables;
+  private final List<String> inputNames;
   private DerivedTable previous;
   private Inputs atPreviousPoll;
   private Inputs beforeNextRefresh;
@@ -45,9 +48,13 @@ public final class DerivedTableTracker {
    */
   public DerivedTableTracker(ClickHouseClient writer, DerivedTable table) {
     this.writer = writer;
-    typedTables = TypedTables.readBy(table.query(), writer).stream().map(TypedTable::name).toList();
+    inputNames =
+        Stream.concat(
+                TypedTables.readBy(table.query(), writer).stream().map(TypedTable::storedName),
+                AggregateCatalog.readBy(table.query(), writer).stream().map(Aggregate::storedName))
+            .toList();
     previous = table;
-    atPreviousPoll = typedTables.isEmpty() ? Inputs.of(List.of()) : Inputs.UNKNOWN;
+    atPreviousPoll = inputNames.isEmpty() ? Inputs.of(List.of()) : Inputs.UNKNOWN;
     beforeNextRefresh = atPreviousPoll;
     beforeLastRefresh = table.rows() > 0 ? atPreviousPoll : Inputs.UNKNOWN;
   }
@@ -55,13 +62,14 @@ public final class DerivedTableTracker {
   /**
    * Returns the table's progress, and starts a refresh if it needs one.
    *
-   * @param typed the progress of each typed table by its name, from before {@code table} was read
+   * @param typed the progress of each typed table and aggregate by its stored name, from before
+   *     {@code table} was read
    * @param now on ClickHouse's clock, in epoch milliseconds, from after {@code table} was read
    */
   public TableProgress poll(DerivedTable table, Map<String, TableProgress> typed, long now) {
     Inputs inputs =
         Inputs.of(
-            typedTables.stream()
+            inputNames.stream()
                 .map(name -> typed.getOrDefault(name, TableProgress.unknown(name)))
                 .toList());
     follow(table, inputs);

@@ -6,6 +6,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Up to which insert each partition of {@code normalized_events} is visible.
@@ -64,12 +65,18 @@ public record EventPosition(
   Optional<Sql> insertsSince(EventPosition earlier) {
     List<String> changed =
         lastBlocks.keySet().stream().filter(id -> nextBlock(id) > earlier.nextBlock(id)).toList();
+    return inserts(changed, earlier::nextBlock, this::nextBlock);
+  }
+
+  /** Selects the blocks of some partitions, from {@code first} to before {@code next}. */
+  static Optional<Sql> inserts(
+      List<String> changed, Function<String, Long> first, Function<String, Long> next) {
     Sql inserts =
         Sql.of(INSERTS)
             .with("index", "indexOf({partitions:Array(String)}, _partition_id)")
             .bind("partitions", changed)
-            .bind("first_blocks", changed.stream().map(earlier::nextBlock).toList())
-            .bind("next_blocks", changed.stream().map(this::nextBlock).toList());
+            .bind("first_blocks", changed.stream().map(first).toList())
+            .bind("next_blocks", changed.stream().map(next).toList());
     return changed.isEmpty() ? Optional.empty() : Optional.of(inserts);
   }
 

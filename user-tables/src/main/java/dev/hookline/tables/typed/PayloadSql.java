@@ -108,9 +108,12 @@ final class PayloadSql {
   }
 
   private static String elementsAt(String path) {
-    List<String> steps = steps(path);
-    List<String> array = steps.subList(0, steps.indexOf(wildcards(path).get(0)));
-    return "JSONExtractArrayRaw(%s)".formatted(arguments("json", array));
+    return "JSONExtractArrayRaw(%s)".formatted(argumentsBeforeWildcard(path));
+  }
+
+  private static String argumentsBeforeWildcard(String path) {
+    return arguments(
+        "json", steps(path).stream().takeWhile(WILDCARD.asMatchPredicate().negate()).toList());
   }
 
   /** Returns an SQL condition for a payload that is JSON, and has no array that is too long. */
@@ -121,6 +124,13 @@ final class PayloadSql {
         .map(path -> " AND length(%s) <= %d".formatted(elementsAt(path), MAX_ELEMENTS))
         .distinct()
         .collect(Collectors.joining("", "isValidJSON(json)", ""));
+  }
+
+  /** Returns an SQL condition for a payload that has a column's path or array, even as a null. */
+  static String hasPath(TypedColumn column) {
+    return column.paths().stream()
+        .map(path -> "JSONExtractRaw(%s) != ''".formatted(argumentsBeforeWildcard(path)))
+        .collect(Collectors.joining(" OR "));
   }
 
   private static String firstValue(TypedColumn column, List<String> texts) {

@@ -50,6 +50,11 @@ public record TypedColumn(
     return (array ? "arrayCount(v -> isNotNull(v), %s)" : "isNotNull(%s)").formatted(value);
   }
 
+  /** Returns the name of the stored column that says whether a partial update has the path. */
+  public String presenceName() {
+    return "has_" + storedName;
+  }
+
   String storedType() {
     return (array ? "Array(%s)" : "%s").formatted(ColumnTypes.storedType(type));
   }

@@ -83,6 +83,15 @@ final class TypedRowWriter {
           FROM ${table} WHERE ${page} AND bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
       USING (row) WHERE expected != stored""";
 
+  private static final String LATER_DELIVERIES =
+      """
+      SELECT count() FROM (
+          SELECT sipHash128(${row_key}) AS row, received_at AS stored FROM ${table}
+          WHERE org = {org:String} AND _partition_id = {partition:String} AND received_at > {first_received:DateTime64(3, 'UTC')}
+              AND (${row_key}) IN (SELECT ${event_key} FROM ${batch})) AS stored_rows
+      JOIN (SELECT sipHash128(${event_key}) AS row, received_at FROM ${batch}) AS events USING (row)
+      WHERE stored > received_at""";
+
   private static final String BATCH =
       """
       ${events} AND org = {org:String} AND _partition_id = {partition:String}
@@ -94,8 +103,8 @@ final class TypedRowWriter {
 
   private static final String BATCHES =
       """
-      SELECT org, partition, min(key) AS first_key, max(key) AS last_key FROM (
-          SELECT org, _partition_id AS partition, ${key} AS key,
+      SELECT org, partition, min(key) AS first_key, max(key) AS last_key, min(received_at) AS first_received FROM (
+          SELECT org, _partition_id AS partition, ${key} AS key, received_at,
               sum(${cost}) OVER (PARTITION BY org, partition ORDER BY key) AS total
           FROM ${events} AND ${condition})
       GROUP BY org, partition, intDiv(total - 1, {batch_cost:UInt64}) ORDER BY partition DESC, first_key""";
@@ -130,7 +139,8 @@ final class TypedRowWriter {
   record Page(String org, String partition, Instant first, Instant last, long withoutPayload) {}
 
   /** An organisation's events in a partition between two values of {@link #KEY}, inclusive. */
-  record KeyRange(String org, String partition, String firstKey, String lastKey) {}
+  record KeyRange(
+      String org, String partition, String firstKey, String lastKey, Instant firstReceived) {}
 
   /** The events of one insert: those of the range that meet the SQL condition. */
   record Batch(KeyRange range, Sql condition) {}
@@ -142,11 +152,15 @@ final class TypedRowWriter {
   private final TypedTable table;
   private final List<TypedColumn> columns;
 
+  /** A table from a backup of 0.5.0 lacks this column until the next migration. */
+  private final boolean hasBatchPosition;
+
   TypedRowWriter(ClickHouseClient writer, TypedTable table) {
     this.writer = writer.withSettings(SETTINGS).withServerTimeout();
     this.table = table;
     // The user may drop a column that the file no longer has.
     List<String> stored = TypedTables.storedColumns(writer, table);
+    this.hasBatchPosition = stored.contains("batch_position");
     this.columns =
         table.columns().stream()
             .filter(column -> !column.removed() || stored.contains(column.storedName()))
@@ -193,6 +207,18 @@ final class TypedRowWriter {
         .toList();
   }
 
+  /**
+   * Returns whether a batch has an earlier delivery of an event that has its row, as after a
+   * replay. Recent events need no query, because the job has dropped their duplicates.
+   */
+  boolean replacesRows(Batch batch) {
+    Instant received = batch.range().firstReceived();
+    return received.isBefore(Instant.now().minus(Duration.ofHours(1)))
+        && writer.one(
+                forBatch(LATER_DELIVERIES, batch).bind("first_received", received), Long.class)
+            > 0;
+  }
+
   void insert(Batch batch) {
     StringJoiner names = new StringJoiner(", ");
     StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
@@ -200,6 +226,14 @@ final class TypedRowWriter {
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
       values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts));
+      if (table.state().partial()) {
+        names.add(columns.get(i).presenceName());
+        values.add(PayloadSql.hasPath(columns.get(i)));
+      }
+    }
+    if (hasBatchPosition) {
+      names.add("batch_position");
+      values.add("batch_position");
     }
     Sql insert =
         forBatch(INSERT, batch)

@@ -39,8 +39,9 @@ public record TypedTable(
    * @param key the names of columns; empty if the table has no current state
    * @param version the name of a column, or an empty string
    */
-  public record StateRule(List<String> key, List<String> deletedBy, String version) {
-    static final StateRule NONE = new StateRule(List.of(), List.of(), "");
+  public record StateRule(
+      List<String> key, List<String> deletedBy, String version, boolean partial) {
+    static final StateRule NONE = new StateRule(List.of(), List.of(), "", false);
   }
 
   /** Sets the defaults of {@code sources} and {@code state}. */
@@ -90,7 +91,7 @@ public record TypedTable(
   }
 
   /** Without other sources, a table that 0.4.0 created needs no {@code other_source} column. */
-  boolean hasOtherSources() {
+  public boolean hasOtherSources() {
     return !sources.equals(List.of(source));
   }
 
@@ -100,13 +101,14 @@ public record TypedTable(
   }
 
   /** Returns SQL for the name of a stored row's source. */
-  String rowSource() {
+  public String rowSource() {
     return hasOtherSources()
         ? "if(other_source = '', %s, other_source)".formatted(Literals.of(source))
         : Literals.of(source);
   }
 
-  TypedColumn shownColumn(String columnName) {
+  /** Returns the column of a name that the file has. */
+  public TypedColumn shownColumn(String columnName) {
     return shownColumns().stream()
         .filter(column -> column.name().equals(columnName))
         .findAny()

@@ -45,7 +45,8 @@ final class TypedTableChange {
     List<TypedColumn> columns = new ArrayList<>();
     boolean hasSameRows =
         old.sources().containsAll(wanted.sources())
-            && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()));
+            && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()))
+            && !becomesPartial();
     for (TypedColumn column : wanted.columns()) {
       TypedColumn match = matches.get(column);
       hasSameRows &= match != null && match.readsLike(column);
@@ -100,6 +101,41 @@ final class TypedTableChange {
         }
       }
     }
+    if (becomesPartial()) {
+      requirePayloadsOfNulls();
+    }
+  }
+
+  private boolean becomesPartial() {
+    return wanted.state().partial() && !old.state().partial();
+  }
+
+  /** Only the payload shows whether a NULL clears a field. A row of only NULLs has no key. */
+  private void requirePayloadsOfNulls() {
+    List<String> counts = matches.values().stream().map(TypedColumn::valueCount).toList();
+    long rows =
+        counts.isEmpty()
+            ? 0
+            : countWithoutPayload(
+                "(arrayMin(%s) = 0 AND arrayMax(%<s) > 0)".formatted(counts), "0");
+    if (rows > 0) {
+      throw HooklineException.error(
+          "partial: a null cannot be told from an absent field in %s whose payload is gone; leave 'partial' off, or write another file"
+              .formatted(Numbers.count(rows, "row")));
+    }
+  }
+
+  /** Sums an SQL expression over the rows that have no payload, and in which {@code kept} is 0. */
+  private long countWithoutPayload(String values, String kept) {
+    return client.one(
+        Sql.of(VALUES_WITHOUT_PAYLOAD)
+            .with("values", values)
+            .with("kept", kept)
+            .with("table", old.storedName())
+            .with("row_key", old.rowKey())
+            .with("event_key", old.eventKey())
+            .with("sources", old.sourceCondition()),
+        Long.class);
   }
 
   private void requireSameValues(TypedColumn before, TypedColumn after) {
@@ -141,15 +177,7 @@ final class TypedTableChange {
    * @param match that stored column; null if it is new
    */
   private void requirePayloads(TypedColumn before, TypedColumn after, @Nullable TypedColumn match) {
-    Sql count =
-        Sql.of(VALUES_WITHOUT_PAYLOAD)
-            .with("values", before.valueCount())
-            .with("kept", match == null ? "0" : match.valueCount())
-            .with("table", old.storedName())
-            .with("row_key", old.rowKey())
-            .with("event_key", old.eventKey())
-            .with("sources", old.sourceCondition());
-    long lost = client.one(count, Long.class);
+    long lost = countWithoutPayload(before.valueCount(), match == null ? "0" : match.valueCount());
     if (lost > 0) {
       throw newTypeLoses(
           lost,

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param key the columns that identify an object; empty for a table without a current state
  * @param deletedBy the event types that delete an object
  * @param version a column that grows with each change of an object
+ * @param partial whether an event has only the fields that have changed
  * @param columns by name, in the file's order
  */
 public record TypedTableFile(
@@ -24,13 +25,15 @@ public record TypedTableFile(
     @Setting(bracketsOptional = true) List<String> key,
     @Setting(bracketsOptional = true) List<String> deletedBy,
     Optional<String> version,
+    @Setting("false") boolean partial,
     @Setting(min = "1", max = "100") Map<String, Column> columns) {
 
   /** The columns that every typed table has. */
   public static final List<String> EVENT_COLUMNS =
       List.of("org", "event_id", "event_type", "event_time");
 
-  private static final String COLUMN_NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
+  /** A regular expression for the names of columns. */
+  public static final String COLUMN_NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
 
   /**
    * One column.
@@ -89,6 +92,7 @@ public record TypedTableFile(
     String needsKey = "needs 'key', the columns that identify an object; set that, or remove this";
     require(!key.isEmpty() || deletedBy.isEmpty(), "deletedBy", needsKey);
     require(!key.isEmpty() || version.isEmpty(), "version", needsKey);
+    require(!key.isEmpty() || !partial, "partial", needsKey);
   }
 
   /** Returns the definition of a table that does not exist yet. */
@@ -103,7 +107,8 @@ public record TypedTableFile(
         source.stream().distinct().toList(),
         allTypes,
         columns.keySet().stream().map(this::toColumn).toList(),
-        new TypedTable.StateRule(key.stream().distinct().toList(), deletedBy, version.orElse("")),
+        new TypedTable.StateRule(
+            key.stream().distinct().toList(), deletedBy, version.orElse(""), partial),
         revision);
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Keeps one typed table complete. It finds new events by their block numbers, and compares the ids
@@ -54,7 +55,7 @@ public final class TypedTableFiller {
 
   private final TypedRowWriter rows;
   private final LostRowFinder lostRows;
-  private final PartWatcher parts;
+  private final Supplier<TableParts> partReader;
 
   /** The partitions that are compared next. */
   private final Set<String> changedPartitions = new HashSet<>();
@@ -72,6 +73,7 @@ public final class TypedTableFiller {
   private final Map<Page, Long> losses = new HashMap<>();
 
   private EventPosition position;
+  private TableParts parts;
   private long comparedNanos;
   private long recountedNanos = System.nanoTime();
   private long generation = System.nanoTime();
@@ -80,7 +82,8 @@ public final class TypedTableFiller {
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, EventPosition position) {
     this.rows = new TypedRowWriter(writer, table);
     this.lostRows = new LostRowFinder(writer, table);
-    this.parts = new PartWatcher(writer, table.storedName());
+    this.partReader = () -> TableParts.read(writer, table.storedName());
+    this.parts = partReader.get();
     this.position = position;
     planComparison();
     backlogs.values().forEach(backlog -> backlog.mayLackOlderRows = true);
@@ -124,7 +127,9 @@ public final class TypedTableFiller {
     if (!isComparing()) {
       lostRows.recordBackfill();
     }
-    changedPartitions.addAll(parts.changedPartitions());
+    TableParts earlier = parts;
+    parts = partReader.get();
+    changedPartitions.addAll(parts.changedSince(earlier));
   }
 
   /** Returns whether all work up to the last position is done. */
@@ -149,7 +154,9 @@ public final class TypedTableFiller {
 
   /** See {@link dev.hookline.tables.TableProgress}. */
   long generation() {
-    return generation;
+    return backlogs.values().stream().anyMatch(backlog -> backlog.mayLackOlderRows)
+        ? 0
+        : generation;
   }
 
   /** Returns the number of lost rows that the comparison has found so far. */
@@ -212,7 +219,11 @@ public final class TypedTableFiller {
 
   private void takeTurn(Backlog backlog) {
     if (!backlog.newEvents.isEmpty()) {
-      rows.insert(backlog.newEvents.remove());
+      Batch batch = backlog.newEvents.remove();
+      if (rows.replacesRows(batch)) {
+        generation++;
+      }
+      rows.insert(batch);
     } else if (!backlog.olderEvents.isEmpty()) {
       rows.insert(backlog.olderEvents.remove());
       generation++;

@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
- * Makes a typed table and its views match their file. A typed table can be the only copy of its
+ * Makes a typed table and its view match their file. A typed table can be the only copy of its
  * values, so no stored column or row is ever dropped. A run that was killed can be repeated.
  */
 public final class TypedTableMigrator {
@@ -29,7 +29,8 @@ public final class TypedTableMigrator {
       CREATE TABLE IF NOT EXISTS %s (
           org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
           other_source LowCardinality(String),
-          event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), version UInt128, readable Bool, %s,
+          event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16,
+          version UInt128, readable Bool, %s,
           INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
           INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
@@ -71,6 +72,10 @@ public final class TypedTableMigrator {
     List<String> of040 = views.createdWith("DEFINER = hookline_tables");
     List<String> of050 = views.createdWith("SQL SECURITY INVOKER");
     for (TypedTable old : TypedTables.list(client)) {
+      if (!TypedTables.storedColumns(client, old).contains("batch_position")) {
+        execute(
+            "ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16".formatted(stored(old)));
+      }
       if (of040.contains(old.name())) {
         // Its numbers may be rounded, so a new revision makes the worker read them again.
         TypedTable table = old.withRevision(old.revision() + 1);
@@ -105,16 +110,12 @@ public final class TypedTableMigrator {
     if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
       views.install(table, path.toString());
-      String view = views.qualified(name);
-      String current = table.hasKey() ? " and " + view + TypedTable.CURRENT : "";
-      report.accept((old.isEmpty() ? "created " : "changed ") + view + current);
+      report.accept((old.isEmpty() ? "created " : "changed ") + views.qualified(name));
       fill(table).forEach(gap -> report.accept("  " + name + ": " + gap));
     }
   }
 
-  /**
-   * Drops the views of a table that has no file in the folder, unless it may have one elsewhere.
-   */
+  /** Drops the view of a table that has no file in the folder, unless it may have one elsewhere. */
   public void hide(TypedTable table, TableFolder folder) {
     String view = views.qualified(table.name());
     Optional<String> reason = views.file(table).flatMap(folder::reasonToKeep);
@@ -126,6 +127,13 @@ public final class TypedTableMigrator {
     report.accept(
         "%s has no file, so it is hidden, but still filled; put %s.yaml back to show it, or delete its rows with: %s"
             .formatted(view, table.name(), onCluster("DROP TABLE IF EXISTS " + stored(table))));
+  }
+
+  /** Returns the tables that are not hidden. */
+  public List<TypedTable> shownTables() {
+    return TypedTables.list(client).stream()
+        .filter(table -> views.file(table).isPresent())
+        .toList();
   }
 
   /** ClickHouse has a tz database of its own. With an unknown zone, each insert would fail. */
@@ -230,9 +238,14 @@ public final class TypedTableMigrator {
   }
 
   private static String declarations(String prefix, TypedTable table) {
-    return table.columns().stream()
-        .map(column -> prefix + column.storedName() + " " + column.storedType())
-        .collect(Collectors.joining(", "));
+    StringJoiner declarations = new StringJoiner(", ");
+    for (TypedColumn column : table.columns()) {
+      declarations.add(prefix + column.storedName() + " " + column.storedType());
+      if (table.state().partial()) {
+        declarations.add(prefix + column.presenceName() + " Bool");
+      }
+    }
+    return declarations.toString();
   }
 
   private Optional<TypedTable> find(String name) {

@@ -117,6 +117,8 @@ public final class TypedTables {
       values.put(
           column.storedName(),
           matches.containsKey(column) ? matches.get(column).storedName() : none);
+      String presence = matches.containsKey(column) ? matches.get(column).presenceName() : "";
+      values.put(column.presenceName(), stagedNames.contains(presence) ? presence : "false");
     }
     return values;
   }

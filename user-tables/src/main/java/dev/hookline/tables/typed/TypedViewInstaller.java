@@ -9,16 +9,20 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Creates and drops the views of typed tables. The comment of a table's main view has a checksum of
- * the definition, and names the file that it came from.
+ * Creates and drops the views of typed tables. The comment of a view has a checksum of the
+ * definition, and names the file that it came from.
  */
 public final class TypedViewInstaller {
 
-  private static final String CREATE_VIEW =
+  /** Takes a name, a query and a comment. The analyst cannot read the tables below such a view. */
+  public static final String CREATE_VIEW =
       "CREATE OR REPLACE VIEW %s DEFINER = hookline_auditor SQL SECURITY DEFINER AS (%s) COMMENT %s";
 
+  /** The start of the comment of {@code NAME_current}, also in 0.5.0. */
+  public static final String CURRENT_COMMENT = "Current state of a typed table of Hookline";
+
   private static final String VIEW_COMMENT = "Typed table of Hookline, revision ";
-  private static final String CURRENT_COMMENT = "Current state of a typed table of Hookline";
+
   private static final String FILE = ", file ";
 
   private static final String VIEWS_WITH_CLAUSE =
@@ -63,8 +67,7 @@ public final class TypedViewInstaller {
   }
 
   boolean isInstalled(TypedTable table, String file) {
-    return storedComment(table.name()).equals(Optional.of(comment(table, file)))
-        && hasCurrentView(table) == table.hasKey();
+    return storedComment(table.name()).equals(Optional.of(comment(table, file)));
   }
 
   /** Returns the file of the views, which is "" for those of 0.5.0; empty if there is no view. */
@@ -74,21 +77,17 @@ public final class TypedViewInstaller {
         .map(comment -> comment.contains(FILE) ? comment.split(FILE, 2)[1] : "");
   }
 
-  /** The view of the events comes last, because its comment says that both are up to date. */
   void install(TypedTable table, String file) {
-    TypedViews queries = new TypedViews(client.database(), table);
     ddl.accept("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
-    if (table.hasKey()) {
-      create(table.name() + TypedTable.CURRENT, queries.current(), CURRENT_COMMENT);
-    } else {
-      dropCurrentView(table);
-    }
-    create(table.name(), queries.events(), comment(table, file));
+    ddl.accept(
+        CREATE_VIEW.formatted(
+            qualified(table.name()),
+            TypedViews.GUARD + TypedViews.events(client.database(), table),
+            Literals.of(comment(table, file))));
   }
 
-  /** Drops the table's views, but no other table that has taken one of their names. */
+  /** Drops the table's view, but no other table that has taken its name. */
   void drop(TypedTable table) {
-    dropCurrentView(table);
     if (file(table).isPresent()) {
       ddl.accept("DROP VIEW IF EXISTS " + qualified(table.name()));
     }
@@ -98,24 +97,10 @@ public final class TypedViewInstaller {
     return client.database() + "_own." + name;
   }
 
-  private void create(String name, String query, String comment) {
-    ddl.accept(CREATE_VIEW.formatted(qualified(name), query, Literals.of(comment)));
-  }
-
-  private void dropCurrentView(TypedTable table) {
-    if (hasCurrentView(table)) {
-      ddl.accept("DROP VIEW IF EXISTS " + qualified(table.name() + TypedTable.CURRENT));
-    }
-  }
-
   private void requireFree(String name, String comment, String advice) {
     if (storedComment(name).filter(found -> !found.startsWith(comment)).isPresent()) {
       throw HooklineException.error(qualified(name) + " exists, and is another table; " + advice);
     }
-  }
-
-  private boolean hasCurrentView(TypedTable table) {
-    return storedComment(table.name() + TypedTable.CURRENT).equals(Optional.of(CURRENT_COMMENT));
   }
 
   private static String comment(TypedTable table, String file) {

@@ -1,16 +1,22 @@
 package dev.hookline.tables.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.TableComparison;
+import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
+import dev.hookline.tables.UserTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The source {@code custom-shop}, with its typed table {@code orders}. */
@@ -35,7 +41,7 @@ public record Shop(ClickHouseClient writer, Path folder) {
 
   /** Drops the table, so that the next test need not migrate the database again. */
   public void drop() {
-    run("DROP TABLE IF EXISTS typed_orders SYNC");
+    run("SHOW TABLES LIKE 'typed%'").forEach(table -> run("DROP TABLE " + table + " SYNC"));
     run("DROP DATABASE IF EXISTS " + writer.database() + "_own SYNC");
   }
 
@@ -45,7 +51,8 @@ public record Shop(ClickHouseClient writer, Path folder) {
     return apply();
   }
 
-  String apply() {
+  /** Returns what {@code migrate} prints. */
+  public String apply() {
     StringJoiner lines = new StringJoiner("\n");
     new UserTableMigrator(writer, lines::add).apply(folder, "");
     return lines.toString();
@@ -83,8 +90,8 @@ public record Shop(ClickHouseClient writer, Path folder) {
   public void store(String id, String payload) {
     String insert =
         """
-        INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, received_at, version, payload, ingest_block)
-        SELECT 'acme', 'custom-shop', 'paid', {id:String}, toDateTime('2024-03-02') AS time, time, 9223370327517175808,
+        INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time, received_at, version, payload, ingest_block)
+        SELECT 'acme', 'custom-shop', 'paid', {id:String}, toDateTime('2024-03-02') AS time, time, time, 9223370327517175808,
             nullIf({payload:String}, ''), generateUUIDv7()""";
     writer.execute(Sql.of(insert).bind("id", id).bind("payload", payload));
   }
@@ -96,6 +103,35 @@ public record Shop(ClickHouseClient writer, Path folder) {
 
   public void fill() {
     assertThat(TypedTables.fill(writer, List.of("202403"), Sql.of("true"))).isEmpty();
+  }
+
+  /** Returns an updater that works in the caller's thread. */
+  public TableUpdater newUpdater() {
+    return new TableUpdater(writer, Runnable::run, Runnable::run);
+  }
+
+  /** Polls until each table without a schedule has all events that are stored now. */
+  public void catchUp(TableUpdater updater) {
+    UserTables tables = new UserTables(writer);
+    long stored = tables.now();
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> {
+              updater.poll();
+              assertThat(updater.errors()).isEmpty();
+              return tables.states(updater.progress()).stream()
+                  .allMatch(table -> table.hasSchedule() || table.watermark().oldest() >= stored);
+            });
+  }
+
+  /** Returns the audit's findings in the current states and the rollups. */
+  public List<String> auditAggregates() {
+    return new UserTables(writer)
+        .compareAggregates(new TableComparison.Scope(Instant.now(), Optional.empty(), List.of()))
+        .examples();
   }
 
   /** Lets a filler do all the work that it has queued or finds now. */

@@ -113,7 +113,7 @@ class TypedTableDraftIT {
 
     assertThat(applyDraft()).contains("left out");
 
-    assertThat(shop.read("* EXCEPT (org, event_id, event_type, event_time)"))
+    assertThat(shop.read("* EXCEPT (org, event_id, event_type, event_time, received_at)"))
         .containsExactly(String.join(" ", values));
   }
 

@@ -40,7 +40,7 @@ final class CheckedWorker {
   }
 
   void restart() {
-    updater = new TableUpdater(writer, Runnable::run);
+    updater = new TableUpdater(writer, Runnable::run, Runnable::run);
   }
 
   /** From now on, a table counts as complete only if its watermark is later than the present. */
@@ -98,14 +98,15 @@ final class CheckedWorker {
       assertThat(updater.errors()).as("the errors of the worker").isEmpty();
       checkComplete(states);
       TableState orders = states.get(0);
-      TableState totals = states.get(1);
+      TableState totals = states.get(states.size() - 1);
       if (!orders.failure().isEmpty()) {
         assertThat(model.mayHaveLostRows()).as("a reason for: " + orders.failure()).isTrue();
         // Without a watermark, nothing shows when the worker has added the other rows.
         assertThat(new UserTables(writer).fill()).isEmpty();
         model.fill();
         return;
-      } else if (isComplete(orders) && (isComplete(totals) || !model.files().canComputeTotals())) {
+      } else if (states.stream()
+          .allMatch(table -> isComplete(table) || !table.failure().isEmpty())) {
         model.fill();
         if (model.lostEvents() == 0) {
           checker.checkAudit();
@@ -122,13 +123,24 @@ final class CheckedWorker {
 
   private void checkComplete(List<TableState> states) {
     TableFiles files = model.files();
-    TableState totals = states.get(1);
+    TableState totals = states.get(states.size() - 1);
     assertThat(totals.failure().isEmpty())
         .as("whether totals is reported to work")
         .isEqualTo(files.canComputeTotals());
+    TableState rollup = named(states, "daily");
+    assertThat(rollup.failure().isEmpty())
+        .as("whether daily is reported to work")
+        .isEqualTo(files.canComputeTotals());
     if (files.exists() && states.stream().anyMatch(this::isComplete) && isDatabaseGreen()) {
       List<Map<String, String>> orders = checker.checkOrders(files);
-      checker.checkCurrent(orders);
+      TableState current = named(states, "orders_current");
+      assertThat(current.failure()).as("the failure of orders_current").isEmpty();
+      if (isComplete(current)) {
+        checker.checkCurrent(orders);
+      }
+      if (isComplete(rollup)) {
+        checker.checkRollup(orders, files);
+      }
       if (isComplete(totals)) {
         checker.checkTotals(orders, files);
       }
@@ -146,8 +158,16 @@ final class CheckedWorker {
     List<TableState> states = tables.states(updater.progress());
     assertThat(states)
         .extracting(TableState::name)
-        .containsExactly("hookline_own.orders", "hookline_own.totals");
+        .startsWith("hookline_own.orders")
+        .endsWith("hookline_own.totals");
     return states;
+  }
+
+  private static TableState named(List<TableState> states, String name) {
+    return states.stream()
+        .filter(table -> table.name().equals("hookline_own." + name))
+        .findAny()
+        .orElseThrow();
   }
 
   private boolean isComplete(TableState table) {

@@ -11,14 +11,18 @@ import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.UserTables;
 import dev.hookline.worker.model.Order.Field;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares what the analyst reads with the model. */
@@ -47,7 +51,8 @@ final class TableChecker {
 
   /** Returns the checked rows. An event whose loss was accepted may still have one. */
   List<Map<String, String>> checkOrders(TableFiles files) {
-    List<Map<String, String>> rows = read("SELECT * EXCEPT event_time FROM hookline_own.orders");
+    List<Map<String, String>> rows =
+        read("SELECT * EXCEPT (event_time, received_at) FROM hookline_own.orders");
     assertThat(rows.stream().map(this::order).toList())
         .as("the rows of orders")
         .doesNotHaveDuplicates()
@@ -78,7 +83,7 @@ final class TableChecker {
         .filter(row -> !row.get("customer").equals("null"))
         .sorted(Comparator.comparing(row -> order(row).time()))
         .forEach(row -> newest.put(row.get("org") + " " + row.get("customer"), row));
-    assertThat(read("SELECT * EXCEPT event_time FROM hookline_own.orders_current"))
+    assertThat(read("SELECT * EXCEPT (event_time, received_at) FROM hookline_own.orders_current"))
         .as("the rows of orders_current")
         .containsExactlyInAnyOrderElementsOf(newest.values());
   }
@@ -93,13 +98,41 @@ final class TableChecker {
         .isEqualTo(sumByOrg(orders, row -> row.get(files.centsColumn())));
   }
 
+  void checkRollup(List<Map<String, String>> orders, TableFiles files) {
+    Map<String, LongSummaryStatistics> groups =
+        orders.stream()
+            .collect(
+                Collectors.groupingBy(
+                    row ->
+                        row.get("org")
+                            + " "
+                            + LocalDate.ofInstant(order(row).time(), ZoneOffset.UTC)
+                            + " "
+                            + row.get("customer"),
+                    Collectors.summarizingLong(
+                        row -> Long.parseLong(row.get(files.centsColumn()).replace("null", "0")))));
+    List<String> expected = new ArrayList<>();
+    groups.forEach(
+        (group, cents) -> expected.add(group + " " + cents.getCount() + " " + cents.getSum()));
+    String rows =
+        "SELECT concatWithSeparator(' ', org, toDate(window_start), ifNull(customer, 'null'), events, ifNull(total, 0)) FROM hookline_own.daily";
+    assertThat(analyst.strings(Sql.of(rows)))
+        .as("the rows of daily")
+        .containsExactlyInAnyOrderElementsOf(expected);
+  }
+
   /** The audit must find no difference in a table that equals the model. */
   void checkAudit() {
     TableComparison.Scope all =
         new TableComparison.Scope(
             Instant.now(), Optional.empty(), StoredLosses.read(analyst).acceptedPartitions());
     UserTables tables = new UserTables(auditor);
-    assertThat(tables.compareRows(all, name -> true).plus(tables.compareValues(all)).examples())
+    assertThat(
+            tables
+                .compareRows(all, name -> true)
+                .plus(tables.compareValues(all))
+                .plus(tables.compareAggregates(all))
+                .examples())
         .as("the findings of the audit")
         .isEmpty();
   }
@@ -127,7 +160,9 @@ final class TableChecker {
         String rows = user.text("SELECT * EXCEPT event_id FROM " + table, "TSV");
         values.stream().filter(rows::contains).forEach(value -> found.add(value + " in " + table));
       } catch (ClickHouseException e) {
-        if (e.code() != ClickHouseException.ACCESS_DENIED) {
+        // A rollup that no longer matches its typed table has only its view left.
+        if (e.code() != ClickHouseException.ACCESS_DENIED
+            && e.code() != ClickHouseException.UNKNOWN_TABLE) {
           throw e;
         }
       }

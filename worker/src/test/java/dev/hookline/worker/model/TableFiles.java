@@ -8,7 +8,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The files of the typed table {@code orders}, and of the derived table {@code totals} over it.
+ * The files of the typed table {@code orders}, and of the derived table {@code totals} and the
+ * rollup {@code daily} over it.
  *
  * @param exists whether the typed table has a file
  * @param centsColumn the name of the amount in the typed table
@@ -95,6 +96,10 @@ record TableFiles(
     if (exists) {
       Files.writeString(folder.resolve("orders.yaml"), orders);
     }
+    Files.writeString(
+        folder.resolve("daily.yaml"),
+        "{from: orders, window: 1d, groupBy: customer, columns: {events: count(), total: sum(%s)}}"
+            .formatted(summedColumn));
     // The test stands in for the schedule, so that no timely refresh hides a fault.
     Files.writeString(
         folder.resolve("totals.sql"),

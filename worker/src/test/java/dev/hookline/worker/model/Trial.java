@@ -91,7 +91,7 @@ final class Trial {
       asWriter(
           killAfter,
           writer -> {
-            new TableUpdater(writer, Runnable::run).poll();
+            new TableUpdater(writer, Runnable::run, Runnable::run).poll();
             new LossDetector(writer).checkAll();
           });
       worker.restart();

@@ -88,7 +88,7 @@ class CompleteDataRuleIT extends RuleFixture {
     Files.writeString(
         folder.resolve("paid.sql"), "-- every: 999d\nSELECT count() AS n FROM migrated_own.orders");
     Shop orders = Shop.create(views.writer, folder);
-    TableUpdater updater = new TableUpdater(views.writer, Runnable::run);
+    TableUpdater updater = new TableUpdater(views.writer, Runnable::run, Runnable::run);
     String unpaid = "-- complete: true\n" + VALID.replace("'c'", "'unpaid'") + " WHERE (%s) = 0";
     table.database.update("DELETE FROM outbox");
     try (RuleRunner runner = new RuleRunner(config("slack"), table.outbox, updater::progress)) {

@@ -280,7 +280,8 @@ public class CustomProvider implements Provider {
                 time.filter(Selector::isHeader).isPresent()
                     ? record.eventTime()
                     : fromBody.eventTime(),
-                description.retriesDiffer()));
+                description.retriesDiffer(),
+                record.batchPosition()));
   }
 
   private Optional<String> findAmbiguity(Delivery delivery, ContentType format, String givenId) {

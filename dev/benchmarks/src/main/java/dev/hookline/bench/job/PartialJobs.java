@@ -136,7 +136,8 @@ public final class PartialJobs {
             /* topicId= */ "",
             record.partition(),
             record.offset(),
-            /* retriesDiffer= */ false);
+            /* retriesDiffer= */ false,
+            /* batchPosition= */ 0);
     return new NormalizedEvent(
         new EventIdentity("acme", "github", receipt.deliveryId()),
         receipt,

@@ -74,7 +74,8 @@ public final class ExampleRows {
             /* topicId= */ "",
             0,
             number,
-            /* retriesDiffer= */ false),
+            /* retriesDiffer= */ false,
+            /* batchPosition= */ 0),
         example.subject(),
         new NormalizedEvent.EventTime(
             timed ? time : Instant.EPOCH,

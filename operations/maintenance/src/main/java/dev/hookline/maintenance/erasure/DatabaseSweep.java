@@ -142,9 +142,10 @@ final class DatabaseSweep {
   private void sweepUserTable(
       MergeTreeTable table, List<PartitionHead> partitions, List<PartitionHead> covered) {
     for (PartitionHead partition : partitions) {
+      Runnable beforeChange = () -> journal.beforeChange(table.name());
       ErasureScope scope =
-          new UserTableScope(writer, scrubber, begin(table, partition), journal::beforeChange);
-      count(table, userTables.erase(table.name(), scope, journal::beforeChange));
+          new UserTableScope(writer, scrubber, begin(table, partition), beforeChange);
+      count(table, userTables.erase(table.name(), scope, beforeChange));
       covered.stream()
           .filter(head -> head.id().equals(partition.id()))
           .forEach(head -> swept.markSwept(table, head));
@@ -164,7 +165,9 @@ final class DatabaseSweep {
       isComplete &=
           failures.attempt(
               table,
-              () -> userTables.afterPayloadRemoval(table, rows.partition(), journal::beforeChange));
+              () ->
+                  userTables.afterPayloadRemoval(
+                      table, rows.partition(), () -> journal.beforeChange(table)));
     }
     return isComplete;
   }
@@ -172,7 +175,8 @@ final class DatabaseSweep {
   private void sweepRows(SweptRows rows, Consumer<Sql> beforeRemoval) {
     try {
       PartitionSweep sweep = new PartitionSweep(writer, scrubber, rows, /* bySpelling= */ false);
-      count(rows.table(), sweep.run(journal::beforeChange, beforeRemoval));
+      count(
+          rows.table(), sweep.run(() -> journal.beforeChange(rows.table().name()), beforeRemoval));
     } catch (ClickHouseException e) {
       String table = rows.table().name();
       // A staging table vanishes when its rebuild or restore ends.

@@ -22,14 +22,17 @@ import java.util.UUID;
  */
 final class RefreshJournal {
 
-  /** Followed by a random id. The block is 0, or the cutoff of a refresh that has not ended. */
+  /**
+   * Followed by a random id and the changed table. The block is 0, or the cutoff of a refresh that
+   * has not ended.
+   */
   private static final String DUE = "refresh/due/";
 
   /** Followed by the hash of a set of erasures that has reached the computed tables once. */
   private static final String DONE = "refresh/done/";
 
   /** So many ids fit into one statement. The next sweep takes the rest. */
-  private static final int MAX_ENTRIES = 2_000;
+  private static final int MAX_ENTRIES = 1_000;
 
   private static final String ENTRIES =
       """
@@ -54,8 +57,8 @@ final class RefreshJournal {
     entries.addAll(read(DUE));
   }
 
-  void beforeChange() {
-    entries.add(insert(DUE + UUID.randomUUID(), 0));
+  void beforeChange(String table) {
+    entries.add(insert(DUE + UUID.randomUUID() + "/" + table, 0));
   }
 
   /** Returns whether no sweep has brought this set of erasures to the computed tables yet. */
@@ -73,6 +76,8 @@ final class RefreshJournal {
   /** Refreshes if an entry asks for it. Later sweeps see the refresh of a slow table through. */
   void refreshIfDue() {
     if (entries.stream().anyMatch(entry -> entry.cutoff() == 0)) {
+      tables.rebuildAggregates(
+          table -> entries.stream().anyMatch(entry -> entry.id().endsWith("/" + table)));
       Instant cutoff = tables.refreshCutoff();
       if (!tables.tryRefresh(cutoff, TableErasure.REFRESH_WAIT)) {
         insert(DUE + UUID.randomUUID(), cutoff.getEpochSecond());

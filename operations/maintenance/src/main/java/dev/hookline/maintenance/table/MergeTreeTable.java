@@ -2,6 +2,7 @@ package dev.hookline.maintenance.table;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.aggregate.Aggregate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +46,19 @@ public record MergeTreeTable(
           FROM system.columns
           WHERE database = currentDatabase() AND default_kind IN ('', 'DEFAULT') GROUP BY table
       ) AS c ON c.table = t.name
-      WHERE database = currentDatabase() AND endsWith(t.engine, 'MergeTree')
+      WHERE database = currentDatabase() AND endsWith(t.engine, 'MergeTree') AND NOT startsWith(name, {aggregates:String})
       ORDER BY name""";
 
-  /** Reads the tables of the client's database. The map is sorted by name. */
+  /**
+   * Reads the tables of the client's database. The map is sorted by name. It leaves out current
+   * states and rollups, which are rebuilt instead of being backed up or erased.
+   */
   public static Map<String, MergeTreeTable> all(ClickHouseClient clickHouse) {
     Map<String, MergeTreeTable> tables = new LinkedHashMap<>();
     clickHouse.forEach(
-        Sql.of(TABLES), MergeTreeTable.class, table -> tables.put(table.name(), table));
+        Sql.of(TABLES).bind("aggregates", Aggregate.PREFIX),
+        MergeTreeTable.class,
+        table -> tables.put(table.name(), table));
     return tables;
   }
 

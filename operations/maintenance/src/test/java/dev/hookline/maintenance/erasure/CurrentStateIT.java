@@ -13,6 +13,7 @@ import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.Shop;
 import java.io.IOException;
 import java.net.URI;
@@ -109,7 +110,7 @@ class CurrentStateIT {
     Random random = new Random(seed);
     List<Event> events = IntStream.range(0, 400).mapToObj(i -> event(i, random)).toList();
     Shop shop = new Shop(writer, folder);
-    shop.apply(FILE);
+    shop.apply(FILE + "version: revision");
     deliver(shop, events, random);
     assertBothRules(shop, FILE, events, "-Dseed=" + seed);
 
@@ -167,11 +168,12 @@ class CurrentStateIT {
     events.forEach(event -> rows.add(event.row(0)));
     events.stream().filter(event -> random.nextBoolean()).forEach(event -> rows.add(event.row(9)));
     Collections.shuffle(rows, random);
+    TableUpdater updater = shop.newUpdater();
     for (int start = 0; start < rows.size(); start += 150) {
       shop.run(
           INSERT.formatted(
               String.join(", ", rows.subList(start, Math.min(rows.size(), start + 150)))));
-      shop.fill();
+      shop.catchUp(updater);
     }
   }
 

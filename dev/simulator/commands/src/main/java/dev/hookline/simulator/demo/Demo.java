@@ -135,14 +135,23 @@ public final class Demo {
       throws IOException, InterruptedException {
     DemoWorkload workload = workload(installation);
     plugin.prepare(installation);
+    boolean hasRollup =
+        hasShop(installation)
+            && installation.worker().isPresent()
+            && DemoOrders.createTables(
+                installation, context.root().resolve("conf/demo-tables"), terminal::log);
+    List<String> earlierOrders = DemoOrders.stored(installation.analyst());
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     Instant start = Instant.now();
     SenderHistory history = send(installation, workload, kill, json);
     AuditReport audit = audit(installation, kill == null ? start.minus(MAX_CLOCK_SKEW) : start);
     HistoryCheck check = HistoryCheck.read(history, installation.analyst(), start);
-    if (hasShop(installation)) {
-      DemoOrders.createTable(
-          installation, context.root().resolve("conf/demo-orders.yaml"), terminal::log);
+    if (hasRollup) {
+      long cents = DemoOrders.sentCents(earlierOrders, history);
+      json.put(DemoReport.SENT_CENTS, cents);
+      json.put(
+          DemoReport.ROLLUP_CENTS,
+          DemoOrders.rollupCents(installation.analyst(), cents, CATCH_UP_TIMEOUT));
     }
     json.put("sent", history.sent().size());
     json.put("pings", workload.pings());

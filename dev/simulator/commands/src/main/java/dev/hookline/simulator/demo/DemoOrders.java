@@ -3,26 +3,29 @@ package dev.hookline.simulator.demo;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.config.Settings;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.tables.typed.TypedTableFile;
-import dev.hookline.tables.typed.TypedTableMigrator;
+import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.tables.UserTableMigrator;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/** The demo's custom source and its typed table. No real sender has the source's name. */
+/** The demo's custom source and its tables. No real sender has the source's name. */
 public final class DemoOrders {
   static final String SOURCE = "custom-demo-shop";
 
+  private static final Pattern EVENT_ID = Pattern.compile("order-(\\d+)$");
   private static final int ORDERS = 120;
   private static final long INTERVAL_SECONDS = Duration.ofHours(6).toSeconds();
   private static final String BODY =
@@ -39,35 +42,80 @@ public final class DemoOrders {
 
   /** Every tenth event refunds the order of the event before it. */
   private static Webhook order(long number) {
-    boolean isRefund = number % 10 == 0;
+    boolean isRefund = isRefund(number);
     long order = isRefund ? number - 1 : number;
     String type = isRefund ? "order.refunded" : "order.paid";
     String id = "order-" + number;
     Instant time = Instant.ofEpochSecond(number * INTERVAL_SECONDS);
-    long cents = 990 + order * 37 % 101 * 100;
-    String body = BODY.formatted(id, type, time, order, cents, order % 3 == 0 ? "usd" : "eur");
+
+    String body =
+        BODY.formatted(id, type, time, order, cents(order), order % 3 == 0 ? "usd" : "eur");
     return new Webhook(SOURCE, type, id, time, body.getBytes(UTF_8));
   }
 
+  private static boolean isRefund(long number) {
+    return number % 10 == 0;
+  }
+
+  private static long cents(long order) {
+    return 990 + order * 37 % 101 * 100;
+  }
+
+  /** Returns the ids of the events that earlier runs have sent. */
+  static List<String> stored(ClickHouseClient analyst) {
+    return analyst.strings(
+        Sql.of("SELECT event_id FROM v_events WHERE source = {source:String}")
+            .bind("source", SOURCE));
+  }
+
+  /** Returns the sender's own sum of the payments of earlier runs and of this run. */
+  static long sentCents(List<String> earlier, SenderHistory history) {
+    return Stream.concat(earlier.stream(), history.acknowledged().stream())
+        .map(EVENT_ID::matcher)
+        .filter(Matcher::find)
+        .mapToLong(id -> Long.parseLong(id.group(1)))
+        .distinct()
+        .filter(number -> !isRefund(number))
+        .map(DemoOrders::cents)
+        .sum();
+  }
+
+  /**
+   * Returns the sum of the rollup, once it has reached the sender's sum or the timeout has passed.
+   */
+  static long rollupCents(ClickHouseClient analyst, long sent, Duration timeout)
+      throws InterruptedException {
+    Sql sum =
+        Sql.of(
+            "SELECT ifNull(sum(cents), 0) FROM %s_own.demo_revenue".formatted(analyst.database()));
+    Sleeper.SYSTEM.pollUntil(
+        System.nanoTime() + timeout.toNanos(),
+        Duration.ofMillis(500),
+        () -> analyst.one(sum, Long.class) >= sent);
+    return analyst.one(sum, Long.class);
+  }
+
   static List<Webhook> missing(ClickHouseClient analyst, Instant now) {
-    Sql ids = Sql.of("SELECT event_id FROM v_events WHERE source = {source:String}");
-    List<String> stored = analyst.strings(ids.bind("source", SOURCE));
+    List<String> stored = stored(analyst);
     return until(now).stream().filter(order -> !stored.contains(order.deliveryId())).toList();
   }
 
-  /** Creates and fills the table, unless the installation has events of a real organisation. */
-  static void createTable(Installation installation, Path file, Consumer<String> report) {
+  /**
+   * Creates the tables, unless the installation has events of a real organisation. Returns whether
+   * they exist now.
+   */
+  static boolean createTables(Installation installation, Path folder, Consumer<String> report) {
     Optional<ClickHouseClient> client = installation.migrationClient();
-    if (client.isEmpty() || !Files.exists(file)) {
-      return;
+    if (client.isEmpty() || !Files.exists(folder)) {
+      return false;
     }
     Sql realOrg = Sql.of("SELECT org FROM v_events WHERE org NOT IN ('acme', 'local') LIMIT 1");
     if (!installation.analyst().strings(realOrg).isEmpty()) {
       report.accept(
           "the demo adds no table beside your own events; give it an empty HOOKLINE_HOME");
-      return;
+      return false;
     }
-    new TypedTableMigrator(client.get(), installation.clickhouse().cluster().orElse(""), report)
-        .apply("demo_orders", Settings.load(file, TypedTableFile.class, Map.of()), file);
+    return new UserTableMigrator(client.get(), report)
+        .apply(folder, installation.clickhouse().cluster().orElse(""));
   }
 }

@@ -38,6 +38,14 @@ public final class DemoPrinter {
     terminal.print(
         "  ClickHouse:  %s missing, %s counted twice"
             .formatted(json.path("lost"), json.at("/audit/duplicates")));
+    if (json.has(DemoReport.SENT_CENTS)) {
+      terminal.printLine(
+          String.format(
+              Locale.ROOT,
+              "  Revenue:     %,d cents in the shop's rollup, %,d in the sender's own sum",
+              json.path(DemoReport.ROLLUP_CENTS).asLong(),
+              json.path(DemoReport.SENT_CENTS).asLong()));
+    }
   }
 
   /** Prints commands to try, and last the page's address, or how to get it if the stack stops. */

@@ -16,6 +16,11 @@ record DemoReport(ObjectNode json, List<String> failedAuditFields) {
   /** The field is absent if the demo had no TaskManager to kill. */
   static final String KILLED_IN_CHECKPOINT = "checkpoint_in_progress_at_kill";
 
+  /** The shop's revenue. Both fields are absent if the demo created no rollup. */
+  static final String SENT_CENTS = "sent_cents";
+
+  static final String ROLLUP_CENTS = "rollup_cents";
+
   int exitCode() {
     if (!failures().isEmpty()) {
       return ExitCode.CHECK_FAILED;
@@ -50,6 +55,9 @@ record DemoReport(ObjectNode json, List<String> failedAuditFields) {
       return failures;
     }
     addUnlessZero(failures, "lost");
+    if (count(ROLLUP_CENTS) != count(SENT_CENTS)) {
+      failures.add("the rollup differs from the sender's sum");
+    }
     if (!json.path(KILLED_IN_CHECKPOINT).asBoolean(true)) {
       failures.add(KILLED_IN_CHECKPOINT + " is false");
     }

@@ -19,7 +19,7 @@ public final class PipelineDemo implements DemoPlugin {
         "status       # what runs, and whether the data is complete",
         "audit        # compare Kafka with ClickHouse again",
         "demo alerts  # one alert, though the worker is killed while it sends it",
-        "query \"SELECT currency, sum(cents) FROM hookline_own.demo_orders_current WHERE event_type = 'order.paid' GROUP BY currency\"");
+        "query \"SELECT currency, sum(cents) FROM hookline_own.demo_revenue GROUP BY currency\"");
   }
 
   /** The job rejects the second body, which the {@code data-incomplete} rule reports. */

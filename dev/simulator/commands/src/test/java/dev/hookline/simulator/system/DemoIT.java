@@ -133,21 +133,16 @@ class DemoIT {
 
   @Test
   void theQueryOfTheReadmeGivesTheSumsOfTheSentOrders() throws IOException {
-    Map<String, JsonNode> paid = new TreeMap<>();
+    Map<String, Long> sums = new TreeMap<>();
     for (Webhook webhook : sentOrders()) {
       JsonNode order = new ObjectMapper().readTree(webhook.body()).path("order");
-      paid.compute(
-          order.path("id").asText(),
-          (id, old) -> webhook.eventType().equals("order.paid") ? order : null);
+      if (webhook.eventType().equals("order.paid")) {
+        sums.merge(order.path("currency").asText(), order.path("cents").asLong(), Long::sum);
+      }
     }
-    Map<String, Long> sums = new TreeMap<>();
-    paid.values()
-        .forEach(
-            order ->
-                sums.merge(
-                    order.path("currency").asText(), order.path("cents").asLong(), Long::sum));
+    assertThat(output()).contains("\"rollup_cents\":" + (sums.get("eur") + sums.get("usd")));
     String readme = Files.readString(Checkout.root().resolve("README.md"));
-    Matcher query = Pattern.compile("query \"(.*demo_orders.*)\"").matcher(readme);
+    Matcher query = Pattern.compile("query \"(.*demo_revenue.*)\"").matcher(readme);
     assertThat(query.find()).isTrue();
 
     Installation installation =

@@ -1,0 +1,78 @@
+package dev.hookline.chaos.checker;
+
+import dev.hookline.chaos.workload.ChaosWorkload;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Checks the rollup and the current state of the payments against the amounts and times that were
+ * sent. Only the time of receipt, and the fate of an element with an unknown outcome, come from
+ * ClickHouse.
+ */
+public final class PaymentsAgree {
+  public static final String NAME = "PaymentsAgree";
+
+  private static final long HOUR = Duration.ofHours(1).toMillis();
+  private static final String WINDOWS =
+      "SELECT concat(org, ' at ', toInt64(window_start) * 1000) AS name, cents FROM %s_own.revenue";
+  private static final String ACCOUNTS =
+      "SELECT concat(org, ' account ', account) AS name, cents FROM %s_own.payments_current";
+
+  private record Row(String name, long cents) {}
+
+  private PaymentsAgree() {}
+
+  /** Reads both tables, and compares them. The worker must have caught up. */
+  public static List<Violation> check(ClickHouseClient reader, Observations observed) {
+    Map<String, Long> receipts = new HashMap<>();
+    observed
+        .tables()
+        .events()
+        .forEach(event -> receipts.put(event.identity(), event.receivedAtMillis()));
+    Set<String> acknowledged = observed.history().acknowledged();
+    Map<String, Long> sums = new HashMap<>();
+    Map<String, NavigableMap<Long, List<Long>>> amountsByTime = new HashMap<>();
+    for (DeliverySpec spec : observed.history().specs()) {
+      String identity = spec.identity();
+      if (spec.source().equals(ChaosWorkload.BATCH_SOURCE)
+          && (acknowledged.contains(identity) || receipts.containsKey(identity))) {
+        long received = receipts.getOrDefault(identity, 0L);
+        long time = spec.payloadTimeMillis() == 0 ? received : spec.payloadTimeMillis();
+        long cents = ChaosWorkload.cents(identity);
+        sums.merge(spec.org() + " at " + time / HOUR * HOUR, cents, Long::sum);
+        long rank = time > received + 24 * HOUR ? Long.MIN_VALUE + time : time;
+        amountsByTime
+            .computeIfAbsent(
+                spec.org() + " account " + ChaosWorkload.account(identity), any -> new TreeMap<>())
+            .computeIfAbsent(rank, any -> new ArrayList<>())
+            .add(cents);
+      }
+    }
+    // The history has no order of the elements that share a time, so each of them is allowed.
+    Map<String, List<Long>> allowed = new TreeMap<>();
+    sums.forEach((window, cents) -> allowed.put(window, List.of(cents)));
+    amountsByTime.forEach(
+        (account, amounts) -> allowed.put(account, amounts.lastEntry().getValue()));
+    List<Violation> violations = new ArrayList<>();
+    for (String query : List.of(WINDOWS, ACCOUNTS)) {
+      for (Row row : reader.list(Sql.of(query.formatted(reader.database())), Row.class)) {
+        List<Long> sent = Objects.requireNonNullElse(allowed.remove(row.name()), List.of());
+        if (!sent.contains(row.cents())) {
+          violations.add(new Violation(NAME, row.name(), row.cents() + " cents, not " + sent));
+        }
+      }
+    }
+    allowed.keySet().forEach(name -> violations.add(new Violation(NAME, name, "has no row")));
+    return violations;
+  }
+}

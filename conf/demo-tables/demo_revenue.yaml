@@ -1,0 +1,8 @@
+# The demo's rollup, hookline_own.demo_revenue: docs/read/typed-tables.md.
+from: demo_orders
+window: 1d
+where: event_type = 'order.paid'
+groupBy: [currency]
+columns:
+  cents: sum(cents)
+  orders: count()

@@ -1,0 +1,180 @@
+package dev.hookline.panels;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.aggregate.Aggregate;
+import dev.hookline.tables.aggregate.AggregateCatalog;
+import dev.hookline.tables.aggregate.Rollup;
+import dev.hookline.tables.typed.TypedTable;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Reads the chart of each rollup: its first numeric column, for the largest groups of its last
+ * windows.
+ */
+final class RollupChartReader {
+  private static final int WINDOWS = 30;
+
+  /** The page has this many colours. */
+  private static final int GROUPS = 4;
+
+  /** Groups are never added up, because a column such as {@code uniqExact} has no sum. */
+  private static final String SERIES =
+      """
+      WITH (SELECT max(window_start) FROM ${view} WHERE org = {org:String} AND window_start <= now()) AS _last
+      SELECT arrayStringConcat(${labels}, ', ') AS label, count() OVER () AS groups, toInt64(_last) AS last,
+          groupArray(toInt64(window_start)) AS starts, groupArray(_value) AS amounts
+      FROM (SELECT window_start, tuple(${keys}) AS _keys, toFloat64(`${measure}`) AS _value FROM ${view}
+          WHERE org = {org:String} AND window_start BETWEEN toInt64(_last) - {span:UInt32} AND _last AND isFinite(_value))
+      GROUP BY _keys ORDER BY sum(abs(_value)) DESC, label LIMIT {limit:UInt8}""";
+
+  private record Series(
+      String label, long groups, long last, List<Long> starts, List<Double> amounts) {}
+
+  private final ClickHouseClient clickhouse;
+  private final String org;
+  private final PeopleVisibility people;
+
+  RollupChartReader(ClickHouseClient clickhouse, String org, PeopleVisibility people) {
+    this.clickhouse = clickhouse;
+    this.org = org;
+    this.people = people;
+  }
+
+  List<TableSummary> read(TypedTable table) {
+    List<TableSummary> summaries = new ArrayList<>();
+    for (Aggregate aggregate : AggregateCatalog.list(clickhouse)) {
+      if (aggregate.rollup() != null && aggregate.input().equals(table)) {
+        summaries.add(
+            summarize(aggregate.view(clickhouse.database()), table.name(), aggregate.rollup()));
+      }
+    }
+    return summaries;
+  }
+
+  private TableSummary summarize(String view, String input, Rollup rollup) {
+    String query =
+        "SELECT * FROM %s WHERE org = %s ORDER BY window_start DESC LIMIT 10"
+            .formatted(view, Literals.of(org));
+    String about = "Rollup of %s by %s (%s)".formatted(input, unitName(rollup), rollup.timeZone());
+    Optional<String> measure =
+        rollup.measures().stream()
+            .filter(column -> column.type().matches("(Nullable\\()?(U?Int\\d|Float|Decimal).*"))
+            .map(Rollup.Measure::name)
+            .findFirst();
+    List<Series> series;
+    try {
+      series = measure.map(name -> series(view, rollup, name)).orElse(List.of());
+    } catch (ClickHouseException e) {
+      return new TableSummary(
+          view,
+          about + ".",
+          "ClickHouse could not read it. “hookline status” names the cause.",
+          query,
+          List.of());
+    }
+    if (series.isEmpty()) {
+      return new TableSummary(
+          view, about + ": no number of " + org + " to draw.", "", query, List.of());
+    }
+    about += ": " + measure.orElseThrow();
+    if (!rollup.groupBy().isEmpty()) {
+      about += " for each " + String.join(" and ", rollup.groupBy());
+    }
+    if (series.get(0).groups() > GROUPS) {
+      about +=
+          ", the largest %d of %s"
+              .formatted(GROUPS, Numbers.count(series.get(0).groups(), "group"));
+    }
+    String warning =
+        showsGroups(rollup)
+            ? ""
+            : "The groups are numbered because their values may be personal data. Set HOOKLINE_PEOPLE=visible to show them.";
+    return new TableSummary(
+        view, about + ".", warning, query, List.of(), chart(rollup, measure.orElseThrow(), series));
+  }
+
+  private List<Series> series(String view, Rollup rollup, String measure) {
+    long seconds = unit(rollup).getDuration().toSeconds();
+    Sql query =
+        Sql.of(SERIES)
+            .with("view", view)
+            .with("measure", measure)
+            .with(
+                "keys",
+                rollup.groupBy().stream().map("`%s`, "::formatted).collect(Collectors.joining())
+                    + "0")
+            .with(
+                "labels",
+                IntStream.rangeClosed(1, rollup.groupBy().size())
+                    .mapToObj("ifNull(leftUTF8(toString(_keys.%d), 40), 'NULL')"::formatted)
+                    .toList()
+                    .toString())
+            .bind("org", org)
+            .bind("span", WINDOWS * seconds - seconds / 2)
+            .bind("limit", GROUPS);
+    return clickhouse.withServerTimeout().list(query, Series.class);
+  }
+
+  private ResultTable chart(Rollup rollup, String measure, List<Series> series) {
+    List<ResultTable.Column> columns = new ArrayList<>();
+    columns.add(new ResultTable.Column("period_start", unitName(rollup), null));
+    for (Series group : series) {
+      String label = showsGroups(rollup) ? group.label() : "group " + columns.size();
+      columns.add(ResultTable.Column.number(rollup.groupBy().isEmpty() ? measure : label));
+    }
+    ChronoUnit unit = unit(rollup);
+    DateTimeFormatter format =
+        DateTimeFormatter.ofPattern(unit == ChronoUnit.DAYS ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm");
+    ZonedDateTime last =
+        Instant.ofEpochSecond(series.get(0).last()).atZone(ZoneId.of(rollup.timeZone()));
+    List<List<Cell>> rows = new ArrayList<>();
+    for (int back = WINDOWS - 1; back >= 0; back--) {
+      ZonedDateTime start = last.minus(back, unit).truncatedTo(unit);
+      List<Cell> row = new ArrayList<>(List.of(Cell.of(format.format(start))));
+      for (Series group : series) {
+        int index = group.starts().indexOf(start.toEpochSecond());
+        row.add(
+            index < 0
+                ? Cell.none()
+                : Cell.of(
+                    JsonNodeFactory.instance.numberNode(group.amounts().get(index)),
+                    ColumnUnit.NUMBER));
+      }
+      rows.add(row);
+    }
+    return new ResultTable(columns, rows)
+        .withRunning(last.plus(1, unit).toInstant().isAfter(Instant.now()));
+  }
+
+  private boolean showsGroups(Rollup rollup) {
+    return people != PeopleVisibility.HIDDEN
+        || rollup.groupBy().stream().allMatch("event_type"::equals);
+  }
+
+  private static ChronoUnit unit(Rollup rollup) {
+    return switch (rollup.window()) {
+      case "1d" -> ChronoUnit.DAYS;
+      case "1h" -> ChronoUnit.HOURS;
+      default -> ChronoUnit.MINUTES;
+    };
+  }
+
+  private static String unitName(Rollup rollup) {
+    return unit(rollup).name().toLowerCase(Locale.ROOT).replaceFirst("s$", "");
+  }
+}

@@ -1,0 +1,110 @@
+package dev.hookline.tables.aggregate;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.QueryWords;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.typed.TableParts;
+import dev.hookline.tables.typed.TypedViewInstaller;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Lists the aggregates and their views, from ClickHouse's metadata. */
+public final class AggregateCatalog {
+  static final String ROLLUP_COMMENT = "Rollup of Hookline";
+
+  /** The tables that belong to a stored table have its name, and then one of these suffixes. */
+  static final String QUERY_SUFFIX = "_query";
+
+  static final String BUILD_SUFFIX = "_build";
+
+  private static final String TABLES =
+      """
+      SELECT name, comment FROM system.tables
+      WHERE database = currentDatabase() AND match(name, '^typed__.*_[0-9a-f]{12}$')""";
+
+  private static final String VIEWS =
+      """
+      SELECT name, toBool(startsWith(comment, '%s')) AS is_rollup,
+          extract(comment, ', stored in ([a-z0-9_]+)') AS stored_name, extract(comment, ', file (.*)') AS file
+      FROM system.tables WHERE database = currentDatabase() || '_own' AND (is_rollup OR startsWith(comment, '%s'))"""
+          .formatted(ROLLUP_COMMENT, TypedViewInstaller.CURRENT_COMMENT);
+
+  private static final String SNAPSHOTS =
+      """
+      WITH (SELECT mapFromArrays(groupArray(table), groupArray(parts)) FROM (%s)) AS all_parts
+      SELECT comment, all_parts['typed_' || JSONExtractString(comment, 'input', 'name')] AS input, all_parts[name] AS stored
+      FROM (%s) WHERE name IN (SELECT stored_name FROM (%s))"""
+          .formatted(TableParts.QUERY, TABLES, VIEWS);
+
+  /**
+   * The analyst's view of an aggregate.
+   *
+   * @param storedName empty for a current state of 0.5.0, which reads the typed table
+   * @param file of a rollup
+   */
+  public record AggregateView(String name, boolean isRollup, String storedName, String file) {
+    String comment() {
+      return (isRollup ? ROLLUP_COMMENT : TypedViewInstaller.CURRENT_COMMENT)
+          + ", stored in "
+          + storedName
+          + (isRollup ? ", file " + file : "");
+    }
+  }
+
+  /** The parts of an aggregate's typed table, and of its own table. */
+  public record Snapshot(Aggregate aggregate, TableParts input, TableParts stored) {}
+
+  private record SnapshotRow(
+      String comment, List<TableParts.Part> input, List<TableParts.Part> stored) {}
+
+  private AggregateCatalog() {}
+
+  /** Returns all stored aggregates, also those whose migration has not finished. */
+  public static List<Aggregate> list(ClickHouseClient client) {
+    return client.strings(Sql.of("SELECT comment FROM (" + TABLES + ") ORDER BY name")).stream()
+        .map(Aggregate::parse)
+        .toList();
+  }
+
+  /** Returns the aggregates that a query may read, directly or through views. */
+  public static List<Aggregate> readBy(String query, ClickHouseClient client) {
+    Set<String> words = QueryWords.of(query, client);
+    return list(client).stream()
+        .filter(aggregate -> words.contains(aggregate.storedName()))
+        .toList();
+  }
+
+  /** Returns all views, also those whose table is gone. */
+  public static List<AggregateView> views(ClickHouseClient client) {
+    return client.list(Sql.of(VIEWS), AggregateView.class);
+  }
+
+  /** Returns the aggregates that have a view. It is one query, however many there are. */
+  public static List<Snapshot> snapshots(ClickHouseClient client) {
+    return client.list(Sql.of(SNAPSHOTS), SnapshotRow.class).stream()
+        .map(
+            row ->
+                new Snapshot(
+                    Aggregate.parse(row.comment()),
+                    new TableParts(row.input()),
+                    new TableParts(row.stored())))
+        .toList();
+  }
+
+  static List<String> tablesStartingWith(ClickHouseClient client, String prefix) {
+    String names =
+        "SELECT name FROM system.tables WHERE database = currentDatabase() AND startsWith(name, {prefix:String})";
+    return client.strings(Sql.of(names).bind("prefix", prefix));
+  }
+
+  /** Returns the types of a query's columns by their names, in the query's order. */
+  static Map<String, String> describe(ClickHouseClient client, Sql query) {
+    Map<String, String> types = new LinkedHashMap<>();
+    client.forEachRow(
+        Sql.of("DESCRIBE (${query})").with("query", query),
+        row -> types.put(row.path("name").asText(), row.path("type").asText()));
+    return types;
+  }
+}

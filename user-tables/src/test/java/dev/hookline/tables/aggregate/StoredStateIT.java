@@ -1,0 +1,225 @@
+package dev.hookline.tables.aggregate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.typed.Shop;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoredStateIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final int YEARS = 300_000_000;
+  private static final String FILE =
+      """
+      source: custom-shop
+      key: [id]
+      deletedBy: [deleted]
+      columns:
+        id: {path: id, type: String}
+        plan: {path: plan, type: String}
+        tags: {path: tags.*, type: Int64}
+        rev: {path: rev, type: String}
+      """;
+
+  @TempDir Path folder;
+  private Shop shop;
+  private TableUpdater updater;
+
+  @BeforeEach
+  void create() throws IOException {
+    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    updater = shop.newUpdater();
+  }
+
+  @AfterEach
+  void drop() {
+    shop.drop();
+  }
+
+  @Test
+  void thePositionInABatchDecidesBeforeTheId() throws IOException {
+    store("z", "set", 0, "'plan': 'free'");
+    store("a", "set", 0, "'plan': 'pro'");
+    shop.run(
+        "ALTER TABLE normalized_events UPDATE batch_position = 300 WHERE event_id = 'a' SETTINGS mutations_sync = 2");
+    follow(FILE);
+    assertState("pro []");
+  }
+
+  @Test
+  void aTimeInTheFutureLosesToEveryOther() throws IOException {
+    follow(FILE);
+    store("1", "set", YEARS, "'plan': 'free'");
+    assertState("free []");
+    store("2", "set", -YEARS, "'plan': 'pro'");
+    assertState("pro []");
+    store("3", "deleted", 0, "'x': 0");
+    assertState();
+  }
+
+  @Test
+  void aPartialUpdateChangesOnlyThePathsThatItHas() throws IOException {
+    follow(FILE + "partial: true");
+    store("5", "set", 5, "'plan': 'pro'");
+    assertState("pro []");
+    store("1", "set", 1, "'plan': 'free', 'tags': [1]");
+    assertState("pro [1]");
+    store("2", "deleted", 2, "'tags': [2]");
+    assertState("pro []");
+    store("6", "set", 6, "'plan': null, 'tags': [6]");
+    assertState("NULL [6]");
+    store("7", "set", 7, "'tags': []");
+    assertState("NULL []");
+  }
+
+  @Test
+  void partialCanBeTurnedOnOnlyWhileThePayloadsExist() throws IOException {
+    store("1", "set", 1, "'plan': 'free', 'tags': [1]");
+    store("2", "set", 2, "'plan': null");
+    follow(FILE);
+    assertState("NULL []");
+    follow(FILE + "partial: true");
+    assertState("NULL [1]");
+    follow(FILE);
+    shop.expirePayloads();
+    assertThat(shop.apply(FILE + "partial: true")).contains("error", "orders.yaml: partial:");
+  }
+
+  @Test
+  void aLateDeletionWithoutAVersionUncoversTheObjectsSecondLife() throws IOException {
+    follow(FILE + "version: rev\npartial: true");
+    store("1", "set", 1, "'rev': 'b', 'plan': 'old', 'tags': [1]");
+    store("3", "set", 3, "'rev': 'a', 'plan': 'new'");
+    assertState("old [1]");
+    store("2", "deleted", 2, "'x': 0");
+    assertState("new []");
+    store("0", "set", 0, "'rev': 'z', 'plan': 'older'");
+    assertState("new []");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Int64, -9223372036854775808, -1",
+    "UInt64, 1, 18446744073709551615",
+    "Date, 1950-01-01, 2020-01-01",
+    "DateTime64(6), 2020-01-01T00:00:00.000001Z, 2020-01-01T00:00:00.000002Z",
+    "DateTime, 2200-01-01, 1950-01-01",
+    "Float64, -0.5, -0.25"
+  })
+  void theVersionDecidesBeforeTheTime(String type, String older, String newer) throws IOException {
+    store("1", "set", 1, "'plan': 'pro', 'rev': '" + newer + "'");
+    store("2", "set", 2, "'rev': '" + older + "'");
+    store("3", "set", 3, "'rev': null");
+    follow(FILE.replace("rev, type: String", "rev, type: " + type) + "version: rev");
+    assertState("pro []");
+  }
+
+  @Test
+  void theIdDecidesBetweenRowsThatAreAddedOneByOne() throws IOException {
+    follow(FILE);
+    store("b", "set", 0, "'plan': 'b'");
+    assertState("b []");
+    store("a", "set", 0, "'plan': 'a'");
+    assertState("b []");
+  }
+
+  @Test
+  void onlyTheFirstDeliveryCountsInAnyOrder() throws IOException {
+    follow(FILE);
+    shop.run("SYSTEM STOP MERGES typed_orders");
+    store("1", "set", 0, "'plan': 'free'");
+    store("2", "set", 0, "'plan': 'pro'");
+    assertState("pro []");
+    shop.store("custom-shop", "set", "1", 0, 999, "{\"id\": \"u\", \"plan\": \"free\"}");
+    assertState("pro []");
+    shop.store("custom-shop", "set", "2", 0, -999, "{\"id\": \"u\", \"plan\": \"pro\"}");
+    assertState("free []");
+  }
+
+  @Test
+  void aBuildKeepsTheRowsThatAnotherWorkerAddsMeanwhile() throws IOException {
+    store("1", "set", 1, "'plan': 'free'");
+    follow(FILE);
+    try (AggregateBuild build = buildUpToItsSwap()) {
+      store("2", "set", 2, "'plan': 'pro'");
+      assertState("pro []");
+      assertThat(build.advance(Duration.ZERO)).isEqualTo(AggregateBuild.Result.SWAPPED_IN);
+    }
+    assertThat(shop.current("plan")).containsExactly("pro");
+    Optional<String> marker = store().marker();
+    assertState("pro []");
+    assertThat(store().marker()).as("the other worker builds nothing").isEqualTo(marker);
+  }
+
+  @Test
+  void aBuildFromBeforeAnErasureCannotBringTheValueBack() throws IOException {
+    store("1", "set", 1, "'plan': 'secret'");
+    follow(FILE);
+    try (AggregateBuild build = buildUpToItsSwap()) {
+      shop.run(
+          "ALTER TABLE typed_orders UPDATE string_plan = NULL WHERE true SETTINGS mutations_sync = 2");
+      assertThat(shop.auditAggregates())
+          .singleElement()
+          .asString()
+          .contains("orders_current", "1 object");
+      store().rebuild();
+      assertThat(build.advance(Duration.ZERO)).isEqualTo(AggregateBuild.Result.ABORTED);
+    }
+    assertThat(shop.current("plan")).containsExactly("NULL");
+  }
+
+  @Test
+  void anEmptiedStateShowsNothingUntilItIsRebuilt() throws IOException {
+    store("1", "set", 1, "'plan': 'free'");
+    store("2", "set", 2, "'plan': 'pro'");
+    follow(FILE);
+    store().empty();
+    store().add(Sql.of("event_id = '1'"));
+    assertThat(shop.current("plan")).isEmpty();
+    assertThat(shop.auditAggregates()).hasSize(1);
+    assertState("pro []");
+  }
+
+  private AggregateBuild buildUpToItsSwap() {
+    AggregateBuild build = store().newBuild();
+    build.advance(Duration.ZERO);
+    build.advance(Duration.ZERO);
+    return build;
+  }
+
+  private AggregateStore store() {
+    return new AggregateStore(shop.writer(), AggregateCatalog.list(shop.writer()).get(0));
+  }
+
+  private void store(String id, String type, int second, String fields) {
+    shop.store(
+        "custom-shop", type, id, second, 0, ("{'id': 'u', " + fields + "}").replace('\'', '"'));
+  }
+
+  private void follow(String file) throws IOException {
+    assertThat(shop.apply(file)).doesNotContain("error");
+    shop.catchUp(updater);
+  }
+
+  private void assertState(String... rows) {
+    shop.catchUp(updater);
+    assertThat(shop.current("plan, tags")).containsExactly(rows);
+    assertThat(shop.auditAggregates()).isEmpty();
+  }
+}
