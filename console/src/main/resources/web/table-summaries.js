@@ -48,7 +48,7 @@ function summaryCard({ name, about, warning, query, columns, chart }) {
   if (chart) {
     const panel = { title: name, chart: "bar", unit: "" };
     const views = panelViews(panel, chart, { actions: created.querySelector(".actions") });
-    created.querySelector(".snippet").before(...views);
+    created.append(...views);
     created.drawn = JSON.stringify([about, query, chart]);
   }
   return created;

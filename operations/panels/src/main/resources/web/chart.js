@@ -82,8 +82,9 @@ function colour(name) {
 
 function axisText({ name, label }, text) {
   if (name !== "period_start") return text;
-  if (["hour", "minute"].includes(label)) return text.slice(-5);
-  const [year, month, day] = text.split("-").map(Number);
+  const [year, month, day] = text.split(/[- ]/).map(Number);
+  if (label === "minute") return text.slice(-5);
+  if (label === "hour") return `${day} ${MONTHS[month - 1]} ${text.slice(-5)}`;
   if (label === "year") return year;
   return ["day", "week"].includes(label)
     ? `${day} ${MONTHS[month - 1]}`

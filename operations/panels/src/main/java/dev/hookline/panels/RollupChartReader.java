@@ -89,23 +89,35 @@ final class RollupChartReader {
     }
     if (series.isEmpty()) {
       return new TableSummary(
-          view, about + ": no number of " + org + " to draw.", "", query, List.of());
+          view,
+          about
+              + (measure.isEmpty()
+                  ? ": no numeric column to draw."
+                  : ": no row of " + org + " yet."),
+          "",
+          query,
+          List.of());
     }
     about += ": " + measure.orElseThrow();
     if (!rollup.groupBy().isEmpty()) {
-      about += " for each " + String.join(" and ", rollup.groupBy());
+      // A single series has no legend.
+      about +=
+          series.size() == 1 && showsGroups(rollup)
+              ? " of " + series.get(0).label()
+              : " for each " + String.join(" and ", rollup.groupBy());
     }
     if (series.get(0).groups() > GROUPS) {
       about +=
           ", the largest %d of %s"
               .formatted(GROUPS, Numbers.count(series.get(0).groups(), "group"));
     }
+    ResultTable chart = chart(rollup, measure.orElseThrow(), series);
+    about += ", up to " + chart.rows().get(WINDOWS - 1).get(0).text();
     String warning =
         showsGroups(rollup)
             ? ""
             : "The groups are numbered because their values may be personal data. Set HOOKLINE_PEOPLE=visible to show them.";
-    return new TableSummary(
-        view, about + ".", warning, query, List.of(), chart(rollup, measure.orElseThrow(), series));
+    return new TableSummary(view, about + ".", warning, query, List.of(), chart);
   }
 
   private List<Series> series(String view, Rollup rollup, String measure) {

@@ -159,6 +159,12 @@ public final class AggregateMigrator {
         TypedViewInstaller.CREATE_VIEW.formatted(
             qualified(view), TypedViews.GUARD + sql.view(), Literals.of(view.comment())));
     report.accept((old.isEmpty() ? "created " : "rebuilt ") + qualified(view));
+    if (view.isRollup()
+        && client.strings(Sql.of("SELECT org FROM " + qualified(view) + " LIMIT 1")).isEmpty()) {
+      report.accept(
+          "  %s: it has no row yet, because %s has none, or none that meets 'where'"
+              .formatted(view.name(), aggregate.input().name()));
+    }
   }
 
   private void createTables(Aggregate aggregate, AggregateSql sql) {

@@ -30,6 +30,12 @@ final class RollupValidator {
   /** The first lines of the syntax tree of a SELECT that has one expression and no clause. */
   private static final Pattern ONE_EXPRESSION = Pattern.compile("( *\\w+ \\(children 1\\)\n){4}");
 
+  /** Their meaning would depend on the other expressions of the file. */
+  private static final Pattern ALIAS_OR_MATCHER =
+      Pattern.compile("(?m) \\(alias |^ *\\w*(Asterisk|Matcher)");
+
+  private static final String COUNT_ALL = "(?i)Function count \\(children 1\\)\n.*\n *Asterisk\n";
+
   private static final String FORBIDDEN_FUNCTIONS =
       """
       SELECT lower(name) FROM system.functions
@@ -78,14 +84,16 @@ final class RollupValidator {
           client.one(
               Sql.of("SELECT formatQuerySingleLine({text:String})").bind("text", "SELECT " + text),
               String.class);
+      String syntax =
+          client.text("EXPLAIN AST SELECT (" + select + ")", "TSVRaw").split("Subquery .*\n", 2)[1];
       require(
-          ONE_EXPRESSION
-              .matcher(
-                  client.text("EXPLAIN AST SELECT (" + select + ")", "TSVRaw")
-                      .split("Subquery .*\n", 2)[1])
-              .lookingAt(),
+          ONE_EXPRESSION.matcher(syntax).lookingAt(),
           key,
           "must be one expression, such as sum(cents)");
+      require(
+          !ALIAS_OR_MATCHER.matcher(syntax.replaceAll(COUNT_ALL, "")).find(),
+          key,
+          "must name its columns, without an alias, COLUMNS or a * other than that of count(*)");
       String expression = "(" + select.substring("SELECT ".length()) + ")";
       String query =
           "SELECT %s FROM %s %s".formatted(expression, emptyTable, clause.apply(expression));

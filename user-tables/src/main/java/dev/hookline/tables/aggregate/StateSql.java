@@ -151,7 +151,11 @@ final class StateSql implements AggregateSql {
     long slices =
         client.one(Sql.of("SELECT count() FROM " + table.storedName()), Long.class) / SLICE_ROWS
             + 1;
-    String id = "sipHash64(toString(tuple(%s)))".formatted(String.join(", ", rank.key()));
+    // Adding 0 turns the float -0 into 0, which is the same key.
+    String id =
+        rank.key().stream()
+            .map(column -> column.startsWith("float64_") ? column + " + 0" : column)
+            .collect(Collectors.joining(", ", "sipHash64(toString(tuple(", ")))"));
     // The cells that one row sets together share a hash.
     List<List<Cell>> groups =
         table.state().partial() ? cells.stream().map(List::of).toList() : List.of(cells);

@@ -85,7 +85,7 @@ class RollupIT {
   void anyAggregateFunctionFollowsDuplicatesAndRemovedRows() throws IOException {
     follow(
         FILE
-            + "  mean: quantile(0.5)(cents / 3)\n  buyers: uniqExactState(email)\ngroupBy: [currency]\nwhere: cents % 2 = 1 OR currency IN ('{first:UInt32}') -- odd");
+            + "  events: COUNT(*)\n  mean: quantile(0.5)(cents / 3)\n  buyers: uniqExactState(email)\ngroupBy: [currency]\nwhere: cents % 2 = 1 OR currency IN ('{first:UInt32}') -- odd");
     shop.store("1", "{\"cents\": 3, \"currency\": \"eur\", \"email\": \"a\"}");
     shop.store("2", "{\"cents\": 2}");
     shop.store("3", "{\"cents\": 9}");
@@ -137,6 +137,9 @@ class RollupIT {
             "max(int64_cents)",
             "cents",
             "count(), 1",
+            "uniqExact(tuple(*))",
+            "count(DISTINCT *)",
+            "sum(cents AS email)",
             "1 FROM normalized_events",
             "1 UNION ALL SELECT 2",
             "(SELECT max(payload) FROM normalized_events)",
@@ -208,7 +211,7 @@ class RollupIT {
   }
 
   private void follow(String file) throws IOException {
-    assertThat(apply(file)).isEqualTo("created migrated_own.revenue");
+    assertThat(apply(file)).startsWith("created migrated_own.revenue");
     shop.catchUp(updater);
   }
 
