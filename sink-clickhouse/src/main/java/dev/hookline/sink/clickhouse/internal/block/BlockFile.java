@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * A sealed block whose compressed rows (its LZ4 frame) are stored in a file.
  *
- * @param withoutFrame the block's metadata, with an empty frame but the hash of the real one
+ * @param withoutFrame the block's metadata, with an empty frame but the checksum of the real one
  * @param path the file's URI
  */
 public record BlockFile(SealedBlock withoutFrame, int compressedBytes, String path)

@@ -18,10 +18,12 @@ import org.apache.flink.core.memory.DataOutputSerializer;
  * <p>Version 2 adds these fields before the frame: the shard's index (4), the number of shards (4),
  * the shard's URLs, and the path of the block's file. If the path is not empty, the frame is
  * omitted. Strings are encoded as by {@link java.io.DataOutput#writeUTF}.
+ *
+ * <p>Version 3 replaces the SHA-256 by the length of the checksum (1) and the checksum.
  */
 public final class PendingBlockSerializer implements SimpleVersionedSerializer<PendingBlock> {
 
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
   private static final int USUAL_HEADER_BYTES = 1024;
 
   @Override
@@ -39,7 +41,8 @@ public final class PendingBlockSerializer implements SimpleVersionedSerializer<P
     header.writeLong(block.sealedAtMillis());
     header.writeInt(block.rows());
     header.writeInt(block.rawBytes());
-    header.write(block.contentHash());
+    header.writeByte(block.checksum().length);
+    header.write(block.checksum());
     header.writeInt(pending.compressedBytes());
     header.writeInt(block.shard().index());
     header.writeInt(block.shard().count());
@@ -75,14 +78,15 @@ public final class PendingBlockSerializer implements SimpleVersionedSerializer<P
     long sealedAtMillis = in.readLong();
     int rows = in.readInt();
     int rawBytes = in.readInt();
-    byte[] hash = new byte[SealedBlock.HASH_BYTES];
-    in.readFully(hash);
+    byte[] checksum = new byte[version < 3 ? SealedBlock.SHA_256_BYTES : in.readUnsignedByte()];
+    in.readFully(checksum);
     int length = in.readInt();
     Shard shard = version == 1 ? Shard.ONLY : new Shard(in.readInt(), in.readInt(), in.readUTF());
     String path = version == 1 ? "" : in.readUTF();
     byte[] frame = new byte[in.available()];
     in.readFully(frame);
-    SealedBlock block = new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, hash, frame);
+    SealedBlock block =
+        new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, checksum, frame);
     return path.isEmpty() ? block.verified() : new BlockFile(block, length, path);
   }
 }

@@ -1,9 +1,11 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 /**
  * An immutable block. Every attempt sends the same bytes under the same token.
@@ -13,7 +15,7 @@ import java.util.Arrays;
  * @param sealedAtMillis in milliseconds since 1970 UTC
  * @param rows at least 1
  * @param rawBytes the size before compression
- * @param contentHash SHA-256 of {@code frame}
+ * @param checksum the CRC32C of {@code frame}, or its SHA-256 if a release before 0.6.0 sealed it
  * @param frame the rows in RowBinaryWithNamesAndTypes, as one LZ4 frame
  */
 public record SealedBlock(
@@ -22,11 +24,10 @@ public record SealedBlock(
     long sealedAtMillis,
     int rows,
     int rawBytes,
-    byte[] contentHash,
+    byte[] checksum,
     byte[] frame)
     implements PendingBlock {
-  /** The length of a SHA-256. */
-  static final int HASH_BYTES = 32;
+  static final int SHA_256_BYTES = 32;
 
   /** Rejects a block without rows. */
   public SealedBlock {
@@ -36,13 +37,14 @@ public record SealedBlock(
   }
 
   /**
-   * Verifies the content hash, and returns this block.
+   * Verifies the checksum, and returns this block.
    *
-   * @throws IOException if the hash does not match the bytes
+   * @throws IOException if the checksum does not match the bytes
    */
   SealedBlock verified() throws IOException {
-    if (!Arrays.equals(contentHash, sha256(frame))) {
-      throw new IOException("corrupt block " + token + ": the content hash does not match");
+    if (!Arrays.equals(
+        checksum, checksum.length == SHA_256_BYTES ? sha256(frame) : crc32c(frame))) {
+      throw new IOException("corrupt block " + token + ": the checksum does not match");
     }
     return this;
   }
@@ -50,16 +52,22 @@ public record SealedBlock(
   /** Seals {@code frame} under {@code token}. */
   static SealedBlock seal(
       BlockToken token, Shard shard, long sealedAtMillis, int rows, int rawBytes, byte[] frame) {
-    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, sha256(frame), frame);
+    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, crc32c(frame), frame);
   }
 
   SealedBlock withFrame(byte[] other) {
-    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, contentHash, other);
+    return new SealedBlock(token, shard, sealedAtMillis, rows, rawBytes, checksum, other);
   }
 
   @Override
   public int compressedBytes() {
     return frame.length;
+  }
+
+  private static byte[] crc32c(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
   }
 
   private static byte[] sha256(byte[] bytes) {

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.function.LongSupplier;
 import org.apache.flink.core.fs.FSDataOutputStream;
 import org.apache.flink.core.fs.FileStatus;
@@ -193,7 +192,6 @@ public final class RejectedBlockStore {
         rows: %d
         bytes before compression: %d
         sealed at: %s
-        SHA-256 of the file: %s
         rejected with: %s, code %d
         %s
 
@@ -211,7 +209,6 @@ public final class RejectedBlockStore {
             block.rows(),
             block.rawBytes(),
             Instant.ofEpochMilli(block.sealedAtMillis()),
-            HexFormat.of().formatHex(block.contentHash()),
             failure.kind(),
             failure.code(),
             failure.cause().getMessage(),

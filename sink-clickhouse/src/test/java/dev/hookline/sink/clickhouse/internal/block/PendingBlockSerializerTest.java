@@ -47,8 +47,20 @@ class PendingBlockSerializerTest {
                     + "039058c6f2c0cb492c533b0a4d14ef77cc0f78abccced5287d84a1a2011cfb81"
                     + "00000003000000010000000200016200022f66");
 
-    assertThat(serializer.serialize(BlockFile.of(block, "/f"))).isEqualTo(golden);
-    assertThat(((BlockFile) serializer.deserialize(2, golden)).withFrame(frame)).isEqualTo(block);
+    // A restored block goes into the next checkpoint with its old checksum.
+    BlockFile restored =
+        (BlockFile)
+            serializer.deserialize(3, serializer.serialize(serializer.deserialize(2, golden)));
+    assertThat(restored.withFrame(frame)).isEqualTo(block);
+    assertThatThrownBy(() -> restored.withFrame(new byte[] {1, 2, 4}))
+        .hasMessageContaining("corrupt block");
+    assertThat(HexFormat.of().formatHex(serializer.serialize(BlockFile.of(block, "/f"))))
+        .isEqualTo(
+            "018bcfe568007abc8def0123456789ab00000000000000050000000600000007"
+                + "04f130f21e"
+                + "00000003000000010000000200016200022f66");
+    assertThatThrownBy(() -> BlockFile.of(block, "/f").withFrame(new byte[] {1, 2, 4}))
+        .hasMessageContaining("corrupt block");
   }
 
   @Property(seed = "1", tries = 100)
@@ -64,10 +76,10 @@ class PendingBlockSerializerTest {
             rawBytes,
             frame);
 
-    SealedBlock copy = (SealedBlock) serializer.deserialize(2, serializer.serialize(block));
+    SealedBlock copy = (SealedBlock) serializer.deserialize(3, serializer.serialize(block));
 
     assertThat(copy).isEqualTo(block);
-    assertThat(copy.contentHash()).isEqualTo(block.contentHash());
+    assertThat(copy.checksum()).isEqualTo(block.checksum());
   }
 
   @Example
@@ -96,9 +108,9 @@ class PendingBlockSerializerTest {
   void rejectsAnUnknownVersionAndNamesTheFix() throws IOException {
     byte[] golden = golden();
 
-    assertThatThrownBy(() -> serializer.deserialize(3, golden))
+    assertThatThrownBy(() -> serializer.deserialize(4, golden))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("version 3")
+        .hasMessageContaining("version 4")
         .hasMessageContaining("restore with the release that wrote the state");
   }
 

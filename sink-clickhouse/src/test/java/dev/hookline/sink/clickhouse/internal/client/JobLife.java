@@ -61,7 +61,7 @@ final class JobLife {
     root = Optional.of(new Path(directory.toUri())).filter(any -> storage != Storage.NO_DIRECTORY);
     SealedBlock row = ServerConnectionTest.block(1);
     SealedBlock sealed =
-        new SealedBlock(row.token(), SHARD, 1, 1, row.rawBytes(), row.contentHash(), row.frame());
+        new SealedBlock(row.token(), SHARD, 1, 1, row.rawBytes(), row.checksum(), row.frame());
     block =
         storage == Storage.FILE
             ? new BlockFileWriter(

@@ -153,7 +153,7 @@ class VerifyingInserterTest {
             now + 86_400_000,
             3,
             block.rawBytes(),
-            block.contentHash(),
+            block.checksum(),
             block.frame());
 
     new VerifyingInserter(table, NO_VIEWS, DeliveryMode.AT_LEAST_ONCE, now).insert(sealedTomorrow);
