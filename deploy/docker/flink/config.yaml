@@ -64,7 +64,8 @@ taskmanager:
       off-heap:
         size: 64m
     managed:
-      size: 192m
+      # RocksDB's limit, of which a small state uses little: docs/install/sizing.md
+      size: 512m
     network:
       min: 32m
       max: 32m

@@ -3,6 +3,7 @@ package dev.hookline.jobs;
 import java.util.Collection;
 import org.apache.flink.state.rocksdb.RocksDBOptionsFactory;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactionOptionsUniversal;
 import org.rocksdb.DBOptions;
 
 /** Sets the RocksDB limits for which Flink has no configuration option. */
@@ -27,6 +28,15 @@ public final class RocksDbLimits implements RocksDBOptionsFactory {
    */
   private static final int MAX_LEVEL_0_FILES = 500;
 
+  /** With fewer sorted runs a lookup checks fewer filters, but each key is rewritten more often. */
+  private static final int SORTED_RUNS = 16;
+
+  /**
+   * The whole state is compacted once it has grown by this much, which frees the space of expired
+   * identities.
+   */
+  private static final int MAX_GROWTH_PERCENT = 50;
+
   @Override
   public DBOptions createDBOptions(DBOptions options, Collection<AutoCloseable> handlesToClose) {
     return options.setMaxManifestFileSize(MAX_MANIFEST_BYTES);
@@ -35,7 +45,15 @@ public final class RocksDbLimits implements RocksDBOptionsFactory {
   @Override
   public ColumnFamilyOptions createColumnOptions(
       ColumnFamilyOptions options, Collection<AutoCloseable> handlesToClose) {
+    CompactionOptionsUniversal tiers =
+        new CompactionOptionsUniversal()
+            .setSizeRatio(20)
+            .setMinMergeWidth(4)
+            .setMaxSizeAmplificationPercent(MAX_GROWTH_PERCENT);
+    handlesToClose.add(tiers);
     return options
+        .setCompactionOptionsUniversal(tiers)
+        .setLevel0FileNumCompactionTrigger(SORTED_RUNS)
         .setLevel0SlowdownWritesTrigger(MAX_LEVEL_0_FILES)
         .setLevel0StopWritesTrigger(2 * MAX_LEVEL_0_FILES);
   }

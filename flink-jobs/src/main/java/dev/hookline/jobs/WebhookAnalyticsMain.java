@@ -59,24 +59,18 @@ public final class WebhookAnalyticsMain {
     // Partition the filters. Otherwise the filter of a large SST file would be evicted from the
     // block cache and read again for each event.
     settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
-    // Keep the base level small. Each checkpoint flushes a file of random keys, which overlaps the
-    // whole base level, so every fourth checkpoint rewrites that level, however few events have
-    // arrived. With a base of 2 MB, the five levels that have a size limit hold 22 GB.
-    settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "2mb");
-    // Do not compress levels 0 to 2, which are small and often rewritten. The last entry applies to
-    // all deeper levels.
-    settings.setString(
-        "state.backend.rocksdb.compression.per.level",
-        "NO_COMPRESSION;NO_COMPRESSION;NO_COMPRESSION;SNAPPY_COMPRESSION");
-    // With Flink's default of 2 threads, only one compaction runs at a time. With a large state,
-    // level 0 would then grow while deeper levels are compacted, which slows down lookups, because
-    // each one checks the filter of every level 0 file.
+    // The filters live in managed memory, so a state that outgrows it becomes slower instead of
+    // exhausting the machine. Each checkpoint empties the write buffers, so they need little of it.
+    settings.setString("state.backend.rocksdb.memory.high-prio-pool-ratio", "0.75");
+    settings.setString("state.backend.rocksdb.memory.write-buffer-ratio", "0.2");
+    settings.setString("state.backend.rocksdb.writebuffer.size", "16mb");
+    // An identity is written once and rarely read, so tiers rewrite it far less often than levels.
+    settings.setString("state.backend.rocksdb.compaction.style", "UNIVERSAL");
+    settings.setString("state.backend.rocksdb.compression.per.level", "NO_COMPRESSION");
+    // With Flink's default of 2 threads, a large compaction would hold up the small ones. Each
+    // lookup checks the filter of every file that waits for those.
     settings.setString("state.backend.rocksdb.thread.num", "4");
     settings.setString("state.backend.rocksdb.options-factory", RocksDbLimits.class.getName());
-    // An SST file with a single key overlaps no other file, so RocksDB never compacts it by itself
-    // (FLINK-26050). At a low event rate, each event would add one more file to all later
-    // checkpoints.
-    settings.setString("state.backend.rocksdb.manual-compaction.min-interval", "1 min");
     // RocksDB would log several kilobytes for each checkpoint, some of them as warnings.
     settings.setString("state.backend.rocksdb.log.level", "ERROR_LEVEL");
     return settings;

@@ -8,13 +8,15 @@ import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EncodedEvent;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.runtime.state.IncrementalRemoteKeyedStateHandle;
 import org.apache.flink.runtime.state.storage.FileSystemCheckpointStorage;
 import org.apache.flink.state.rocksdb.EmbeddedRocksDBStateBackend;
-import org.apache.flink.state.rocksdb.sstmerge.RocksDBManualCompactionOptions;
 import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
 import org.apache.flink.streaming.util.KeyedOneInputStreamOperatorTestHarness;
 import org.apache.flink.util.OutputTag;
@@ -33,10 +35,7 @@ class CheckpointGrowthTest {
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();
-    // The test's checkpoints are also more frequent than the job's. Zero turns the compaction off.
-    settings.set(
-        RocksDBManualCompactionOptions.MIN_INTERVAL,
-        settings.get(RocksDBManualCompactionOptions.MIN_INTERVAL).dividedBy(100));
+
     DropDuplicates function =
         new DropDuplicates(
             () -> Duration.ofDays(15),
@@ -81,6 +80,23 @@ class CheckpointGrowthTest {
       harness.processElement(event, 0);
     }
     assertThat(harness.extractOutputValues()).hasSize(100);
+  }
+
+  @Test
+  void expiredIdentitiesLeaveTheDisk() throws Exception {
+    List<Long> bytes = new ArrayList<>();
+    for (int hour = 0; hour < 120 * 24; hour += 6) {
+      harness.setStateTtlProcessingTime(Duration.ofHours(hour).toMillis());
+      bytes.add(
+          checkpointAfter(200).getSharedState().stream()
+              .mapToLong(file -> file.getStateSize())
+              .sum());
+      harness.getOutput().clear();
+    }
+
+    assertThat(Collections.max(bytes))
+        .as("the largest size in 120 days, beside that after 15")
+        .isLessThan(3 * bytes.get(15 * 4));
   }
 
   private IncrementalRemoteKeyedStateHandle checkpointAfter(int events) throws Exception {
