@@ -10,7 +10,9 @@ import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.tables.TableProgress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +34,9 @@ final class AuditTask implements PeriodicTask {
   private final WorkerConfig config;
   private final Optional<AuditCheck> check;
   private final Supplier<List<TableProgress>> tables;
-  private @Nullable ContinuousAudit audit;
+  private volatile @Nullable ContinuousAudit audit;
   private long lastSuccessNanos = System.nanoTime();
-  private String error = "";
+  private volatile String error = "";
 
   AuditTask(WorkerConfig config, Optional<AuditCheck> check, Supplier<List<TableProgress>> tables) {
     this.config = config;
@@ -45,16 +47,28 @@ final class AuditTask implements PeriodicTask {
   @Override
   public void runOnce() throws InterruptedException {
     try {
-      audit = audit == null ? open() : audit;
-      audit.poll().filter(report -> !report.passed()).ifPresent(AuditTask::logFailure);
-      lastSuccessNanos = System.nanoTime();
-      error = "";
+      ContinuousAudit opened = Objects.requireNonNullElseGet(audit, this::open);
+      audit = opened;
+      Optional<AuditReport> report;
+      do {
+        report = opened.poll();
+        report.filter(last -> !last.passed()).ifPresent(AuditTask::logFailure);
+        lastSuccessNanos = System.nanoTime();
+        error = "";
+      } while (report.filter(AuditReport::passed).isPresent() && opened.hasBacklog());
     } catch (HooklineException | KafkaException e) {
       if (error.isEmpty()) {
         LOG.info("cannot audit now: {}", e.getMessage());
       }
       error = "cannot audit: " + e.getMessage();
     }
+  }
+
+  /** Returns the lag for Prometheus, or an empty string if it is unknown. Thread-safe. */
+  String metrics() {
+    ContinuousAudit opened = audit;
+    OptionalLong lag = opened == null || !error.isEmpty() ? OptionalLong.empty() : opened.lag();
+    return lag.isEmpty() ? "" : "hookline_worker_audit_lag_records " + lag.getAsLong() + "\n";
   }
 
   private ContinuousAudit open() {
@@ -78,8 +92,7 @@ final class AuditTask implements PeriodicTask {
 
   @Override
   public void close() {
-    if (audit != null) {
-      audit.close();
-    }
+    Optional.ofNullable(audit).ifPresent(ContinuousAudit::close);
+    audit = null;
   }
 }

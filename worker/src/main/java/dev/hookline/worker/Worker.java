@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
- *   <li>{@code tables} keeps the typed and derived tables up to date ({@link UserTablesTask}).
+ *   <li>{@code tables} keeps the users' tables up to date ({@link UserTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
  *   <li>{@code delay} finds events that wait too long for the job ({@link DelayTask}).
@@ -66,7 +66,8 @@ public final class Worker implements AutoCloseable {
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     WorkerPlugin plugin = WorkerPlugin.load();
-    List<ScheduledTask> writingTasks = writingTasks(config, plugin);
+    AuditTask audit = new AuditTask(config, plugin.auditCheck(), this::tableProgress);
+    List<ScheduledTask> writingTasks = writingTasks(config, plugin, audit);
     Optional<BackupTask> backup = BackupTask.of(config);
     JobBarrier job =
         JobBarrier.of(
@@ -86,7 +87,8 @@ public final class Worker implements AutoCloseable {
             System::nanoTime);
     // The server starts first, so that no task is running if the port is taken.
     server =
-        new WorkerRoutes(this::tasks, this::tableProgress, plugin, report, backup, lag, delay)
+        new WorkerRoutes(
+                this::tasks, this::tableProgress, plugin, report, backup, audit, lag, delay)
             .createServer(config);
     HttpServers.start(server, "listen");
     if (config.clickhouse().writerPassword().isPresent()) {
@@ -107,14 +109,11 @@ public final class Worker implements AutoCloseable {
     start("connections", () -> connections, ConnectionTaskManager.POLL_INTERVAL);
   }
 
-  private List<ScheduledTask> writingTasks(WorkerConfig config, WorkerPlugin plugin) {
+  private List<ScheduledTask> writingTasks(
+      WorkerConfig config, WorkerPlugin plugin, AuditTask audit) {
     List<ScheduledTask> tasks = new ArrayList<>(plugin.tasks(config));
     tasks.add(new ScheduledTask("tables", () -> newTablesTask(config), UserTablesTask.INTERVAL));
-    tasks.add(
-        new ScheduledTask(
-            "audit",
-            () -> new AuditTask(config, plugin.auditCheck(), this::tableProgress),
-            AuditTask.POLL_INTERVAL));
+    tasks.add(new ScheduledTask("audit", () -> audit, AuditTask.POLL_INTERVAL));
     tasks.add(
         new ScheduledTask(
             "erasure", () -> new ErasureTask(erasures(config)), ErasureTask.INTERVAL));

@@ -23,6 +23,7 @@ final class WorkerRoutes {
   private final WorkerPlugin plugin;
   private final Optional<OutboxReport> outbox;
   private final Optional<BackupTask> backup;
+  private final AuditTask audit;
   private final LagTask lag;
   private final DelayTask delay;
 
@@ -32,6 +33,7 @@ final class WorkerRoutes {
       WorkerPlugin plugin,
       Optional<OutboxReport> outbox,
       Optional<BackupTask> backup,
+      AuditTask audit,
       LagTask lag,
       DelayTask delay) {
     this.tasks = tasks;
@@ -39,6 +41,7 @@ final class WorkerRoutes {
     this.plugin = plugin;
     this.outbox = outbox;
     this.backup = backup;
+    this.audit = audit;
     this.lag = lag;
     this.delay = delay;
   }
@@ -84,7 +87,7 @@ final class WorkerRoutes {
           "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
               .formatted(task.name(), task.state()));
     }
-    metrics.append(plugin.metrics());
+    metrics.append(plugin.metrics()).append(audit.metrics());
     backup.map(BackupTask::metrics).ifPresent(metrics::append);
     outbox.map(OutboxReport::scrape).ifPresent(metrics::append);
     return metrics.toString();

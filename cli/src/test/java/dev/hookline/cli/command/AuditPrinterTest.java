@@ -3,8 +3,8 @@ package dev.hookline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditCheck;
-import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.Findings;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;

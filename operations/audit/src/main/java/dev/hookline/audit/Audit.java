@@ -222,7 +222,7 @@ public final class Audit {
     AuditComparison comparison = records.get();
     progress.accept("comparing rows");
     compareRows(log, queries, comparison);
-    AuditComparison.Findings findings = comparison.findings();
+    Findings findings = comparison.findings();
     List<AuditReport.Example> physicalDuplicates =
         findings.physicalDuplicates() == 0
             ? List.of()

@@ -41,14 +41,15 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
    * @param committed the job's committed offsets; later records are left out
    * @param maxRecords shared equally by the partitions
    */
-  OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, int maxRecords) {
+  OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, long maxRecords) {
     long share = Math.max(1, maxRecords / log.ranges().size());
     Map<Integer, Range> ranges = new TreeMap<>(log.ranges());
     ranges.replaceAll(
         (partition, all) -> {
           long from = Math.max(all.from(), end(log, partition));
           long to =
-              Math.min(Math.min(all.to(), from + share), committed.getOrDefault(partition, 0L));
+              Math.min(
+                  from + Math.min(all.to() - from, share), committed.getOrDefault(partition, 0L));
           return new Range(from, Math.max(from, to));
         });
     return new OffsetRanges(log.topicId(), ranges);

@@ -30,7 +30,7 @@ public record AuditReport(
     Optional<Instant> since,
     OffsetRanges offsets,
     Coverage coverage,
-    AuditComparison.Findings findings,
+    Findings findings,
     Aggregates aggregates,
     Aggregates views,
     Objects objects,
@@ -146,7 +146,7 @@ public record AuditReport(
     if (losses.events() == 0) {
       return this;
     }
-    AuditComparison.Findings all = findings.withLost(Math.max(findings.lost(), losses.events()));
+    Findings all = findings.withLost(Math.max(findings.lost(), losses.events()));
     List<Example> explained = new ArrayList<>(examples);
     explained.add(0, new Example("lost", losses.summary()));
     return new AuditReport(

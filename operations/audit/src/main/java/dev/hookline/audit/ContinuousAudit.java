@@ -18,13 +18,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
  * Audits the records that the job has committed since the last passed audit, and stores the result.
  * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
- * missing.
+ * missing or there is a backlog.
  *
  * <p>The time until which the data is complete is always the audit's own start, just before a
  * confirmed read of the log's ends. It is stored with the first passed audit that reaches these
@@ -35,10 +36,13 @@ import java.util.function.Supplier;
  */
 public final class ContinuousAudit implements AutoCloseable {
 
-  /** The maximum number of records of one audit. */
-  private static final int MAX_RECORDS = 100_000;
+  /**
+   * The maximum number of records of one audit. It is large, because each audit recounts the whole
+   * hours of its events.
+   */
+  private static final int MAX_RECORDS = 2_000_000;
 
-  /** The maximum size of the payloads of one audit, which ClickHouse hashes in one statement. */
+  /** The maximum size of the payloads of one audit, which ClickHouse may parse in one statement. */
   private static final long MAX_PAYLOAD_BYTES = 1L << 30;
 
   /** How many audited records of each partition are read again. Not every record has a row. */
@@ -75,6 +79,12 @@ public final class ContinuousAudit implements AutoCloseable {
   /** The committed offsets at the previous poll. Their rows should be inserted by now. */
   private Map<Integer, Long> committedBefore = Map.of();
 
+  /**
+   * The offsets whose rows the job had written before the last audit, if that has left a backlog.
+   */
+  private Map<Integer, Long> settled = Map.of();
+
+  private volatile OptionalLong lag = OptionalLong.empty();
   private boolean hasBacklog;
   private boolean differedBefore;
 
@@ -129,7 +139,10 @@ public final class ContinuousAudit implements AutoCloseable {
     // Read before the ends, or another auditor could store a position beyond them in between.
     AuditPosition position = AuditPosition.read(clickHouse);
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
-    OffsetRanges inserted = position.next(log.unconfirmed(), committedBefore, maxRecords);
+    OffsetRanges retained = log.unconfirmed();
+    OffsetRanges inserted =
+        position.next(retained, committedBefore, Math.min(maxRecords, ParallelSlices.MAX_RECORDS));
+    lag = OptionalLong.of(position.next(retained, retained.ends(), Long.MAX_VALUE).size());
     committedBefore = committed;
     // Otherwise the status would say "No recent audit" for an interval after a slow first start.
     boolean canClaimFirstTime =
@@ -144,13 +157,31 @@ public final class ContinuousAudit implements AutoCloseable {
                     || canClaimFirstTime
                     || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))
                     || missingRows.anyIn(log, inserted)));
-    if (!due) {
-      return Optional.empty();
-    }
+    return due ? store(audit(start, position, history)) : Optional.empty();
+  }
+
+  /**
+   * Returns whether the last audit left out committed records, so that the next poll need not wait.
+   */
+  public boolean hasBacklog() {
+    return hasBacklog;
+  }
+
+  /** Returns how many records no passed audit had covered at the last poll. Thread-safe. */
+  public OptionalLong lag() {
+    return lag;
+  }
+
+  private AuditReport audit(AuditStart start, AuditPosition last, History history)
+      throws InterruptedException {
+    ClickHouseClient clickHouse = connections.clickHouse();
+    Map<Integer, Long> settledBefore = settled;
+    settled = Map.of();
     StoredLosses losses = new LossDetector(clickHouse).check();
-    OffsetRanges all = markEnds(startedAt, committed);
-    committed = awaitCommit(all);
-    position = rewindIfTruncated(position, all);
+    OffsetRanges all = markEnds(start.time(), committedBefore);
+    Map<Integer, Long> committed = hasBacklog ? log.committed() : awaitCommit(all);
+    AuditPosition position = rewindIfTruncated(last, all);
+    OffsetRanges unaudited = position.next(all, committed, Long.MAX_VALUE);
     OffsetRanges offsets = nextOffsets(position, all, committed);
     Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
     AuditReport.Coverage coverage =
@@ -159,17 +190,31 @@ public final class ContinuousAudit implements AutoCloseable {
             Optional.of(Collections.max(List.of(until, position.completeUntil()))),
             true,
             !position.isContinuedBy(offsets));
-    AuditReport report =
-        new IncrementalAudit(connections, check, sleeper)
-            .run(log, offsets, coverage, history.passed());
+    hasBacklog = offsets.size() < unaudited.size();
+
+    IncrementalAudit events = new IncrementalAudit(connections, check, sleeper);
+    Instant startedAt = Audit.now(clickHouse);
+    boolean isSettled = offsets.size() == 0 || (hasBacklog && offsets.isReachedBy(settledBefore));
+    if (!isSettled) {
+      events.awaitJob(log, unaudited);
+    }
+    Instant stored = Audit.now(clickHouse);
+    AuditReport report = events.run(log, offsets, coverage, history.passed(), startedAt);
     if (report.passed() && losses.events() == 0) {
       report =
           new TableAudit(clickHouse)
-              .compareNew(report, tables, coverage.until(position.completeUntil()), sleeper);
+              .compareNew(
+                  report,
+                  stored.toEpochMilli(),
+                  tables,
+                  coverage.until(position.completeUntil()),
+                  sleeper);
     }
     awaitsTables = !report.coverage().equals(coverage);
-    hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
-    return store(report.withLosses(losses));
+    if (hasBacklog && report.passed()) {
+      settled = isSettled ? settledBefore : unaudited.ends();
+    }
+    return report.withLosses(losses);
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.hookline.tables.TableComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,9 @@ final class IncrementalAudit {
    */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 
+  private record SliceResult(
+      Findings findings, List<AuditReport.Example> examples, List<ObjectFindings> objects) {}
+
   private final Connections connections;
   private final ClickHouseClient clickHouse;
   private final Optional<AuditCheck> check;
@@ -54,37 +58,40 @@ final class IncrementalAudit {
   }
 
   /**
-   * Audits offsets that the job has committed. Without a record it queries nothing.
+   * Audits offsets whose rows the job has written. Without a record it queries nothing.
    *
    * @param rotation see {@link AuditCheck.Request}
-   * @throws HooklineException if the job does not settle
+   * @param startedAt on ClickHouse's clock
    */
   AuditReport run(
-      WebhookLog log, OffsetRanges offsets, AuditReport.Coverage coverage, long rotation)
+      WebhookLog log,
+      OffsetRanges offsets,
+      AuditReport.Coverage coverage,
+      long rotation,
+      Instant startedAt)
       throws InterruptedException {
     if (offsets.size() == 0) {
       return AuditReport.empty(offsets, coverage).withSkipped(check);
     }
-    Optional<AuditCheck.Result> application = settleAndCheck(log, offsets, rotation);
+    Optional<AuditCheck.Result> application = checkApplication(rotation, startedAt);
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
     // A later record may be counted in an hourly aggregate before its row is inserted.
     Recounts recounts = new Recounts(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
     Recounts.Summary hours = recounts.run(queries.aggregateSummary());
     Recounts.Summary view = recounts.run(queries.viewSummary());
-    List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);
     // Compare rows last, so that a restore of ClickHouse during the earlier steps is detected.
-    AuditComparison.Findings findings;
-    List<AuditReport.Example> examples;
-    try (AuditComparison comparison = new AuditComparison(offsets)) {
-      log.read(offsets, record -> Audit.addRecord(record, comparison), read -> {});
-      Audit.addRows(clickHouse, queries, comparison);
-      clickHouse.forEach(
-          queries.copiesOutsideRange(), EventRow.class, comparison::physicalRowOutsideRange);
-      Audit.addEarlierRows(clickHouse, queries, comparison, true);
-      findings = comparison.findings();
-      examples = new ArrayList<>(comparison.examples());
-    }
+    List<SliceResult> slices = ParallelSlices.map(offsets, this::compare);
+    Findings findings =
+        slices.stream().map(SliceResult::findings).reduce(Findings::plus).orElseThrow();
+    List<ObjectFindings> objects =
+        slices.stream().flatMap(slice -> slice.objects().stream()).toList();
+    Map<String, Integer> counts = new HashMap<>();
+    List<AuditReport.Example> examples = new ArrayList<>();
+    slices.forEach(slice -> examples.addAll(slice.examples()));
     examples.addAll(Examples.of(hours, view, objects));
+    examples.removeIf(
+        example ->
+            counts.merge(example.field(), 1, Integer::sum) > AuditComparison.EXAMPLES_PER_FIELD);
     AuditReport events =
         new AuditReport(
             true,
@@ -101,13 +108,31 @@ final class IncrementalAudit {
     return application.map(result -> events.with(result, List.of())).orElse(events);
   }
 
-  private Optional<AuditCheck.Result> settleAndCheck(
-      WebhookLog log, OffsetRanges offsets, long rotation) throws InterruptedException {
+  private SliceResult compare(OffsetRanges slice) {
+    List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, slice);
+    AuditQueries queries = new AuditQueries(slice, true);
+    try (WebhookLog log = WebhookLog.failingFast(connections.kafka());
+        AuditComparison comparison = new AuditComparison(slice)) {
+      log.read(slice, record -> Audit.addRecord(record, comparison), read -> {});
+      Audit.addRows(clickHouse, queries, comparison);
+      clickHouse.forEach(
+          queries.copiesOutsideRange(), EventRow.class, comparison::physicalRowOutsideRange);
+      Audit.addEarlierRows(clickHouse, queries, comparison, true);
+      return new SliceResult(comparison.findings(), comparison.examples(), objects);
+    }
+  }
+
+  /**
+   * Waits until the job has written the rows of offsets that it has committed.
+   *
+   * @throws HooklineException if the job does not settle
+   */
+  void awaitJob(WebhookLog log, OffsetRanges offsets) throws InterruptedException {
     // Fails at once if there is no job to wait for.
     if (connections.flink().checkpoints().value().isEmpty()) {
       throw HooklineException.error("Flink does not report the job's checkpoints");
     }
-    Instant startedAt = Audit.now(clickHouse);
+
     JobWaiter waiter =
         new JobWaiter(
             JobProgress.of(log, connections.flink()),
@@ -118,6 +143,10 @@ final class IncrementalAudit {
     if (!waiter.await(offsets, JOB_TIMEOUT)) {
       throw HooklineException.error(waiter.reason());
     }
+  }
+
+  private Optional<AuditCheck.Result> checkApplication(long rotation, Instant startedAt)
+      throws InterruptedException {
     if (check.isEmpty()) {
       return Optional.empty();
     }

@@ -3,6 +3,7 @@ package dev.hookline.audit;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableComparison.Scope;
@@ -39,7 +40,7 @@ final class TableAudit {
    * some.
    */
   AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
-    Scope scope = scope(events, events.since().isPresent());
+    Scope scope = scope(events, events.offsets(), events.since().isPresent());
     TableComparison rows = awaitWorker(() -> tables.compareRows(scope, name -> true), waits);
     TableComparison values = tables.compareValues(scope);
     TableComparison aggregates = awaitWorker(() -> tables.compareAggregates(scope), waits);
@@ -68,11 +69,13 @@ final class TableAudit {
   /**
    * Compares the rows of the audited events in each table that the worker reports as complete.
    *
+   * @param stored when the events had their rows, in epoch milliseconds on ClickHouse's clock
    * @param ifBehind the coverage if a table is not complete, which must not advance the audited
    *     time
    */
   AuditReport compareNew(
       AuditReport events,
+      long stored,
       Supplier<List<TableProgress>> progress,
       AuditReport.Coverage ifBehind,
       Sleeper sleeper)
@@ -80,7 +83,7 @@ final class TableAudit {
     if (tables.states(List.of()).isEmpty()) {
       return events;
     }
-    long stored = tables.now();
+
     sleeper.pollUntil(
         sleeper.nanoTime() + TableState.MAX_LAG.toNanos(),
         POLL_INTERVAL,
@@ -89,7 +92,13 @@ final class TableAudit {
     TableComparison rows =
         events.offsets().size() == 0
             ? TableComparison.NONE
-            : tables.compareRows(scope(events, true), name -> !skipped.contains(name));
+            : ParallelSlices.map(
+                    events.offsets(),
+                    slice ->
+                        tables.compareRows(
+                            scope(events, slice, true), name -> !skipped.contains(name)))
+                .stream()
+                .reduce(TableComparison.NONE, TableComparison::plus);
     return events.with(rows, skipped.isEmpty() ? events.coverage() : ifBehind);
   }
 
@@ -103,8 +112,8 @@ final class TableAudit {
         .filter(table -> !table.hasSchedule() && table.watermark().oldest() < time);
   }
 
-  private Scope scope(AuditReport events, boolean isPartial) {
-    Sql inRange = Sql.of(events.offsets().containsSql()).bindAll(events.offsets().parameters());
+  private Scope scope(AuditReport events, OffsetRanges offsets, boolean isPartial) {
+    Sql inRange = Sql.of(offsets.containsSql()).bindAll(offsets.parameters());
     // The worker vouches for all rows of a continuous audit, whatever the gateways' clocks say.
     Instant before = events.coverage().continuous() ? END_OF_TIME : events.coverage().startedAt();
     StoredLosses losses = StoredLosses.read(clickHouse);

@@ -3,7 +3,6 @@ package dev.hookline.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;

@@ -2,7 +2,6 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.audit.AuditComparison.Findings;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.tables.TableComparison;
 import java.util.ArrayList;

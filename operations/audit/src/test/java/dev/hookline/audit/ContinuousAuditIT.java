@@ -58,6 +58,22 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
+  void aBacklogWaitsForTheJobOnlyOnce() throws Exception {
+    FakeSleeper sleeper = new FakeSleeper();
+    Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
+    try (ContinuousAudit audit =
+        new ContinuousAudit(connections, Optional.empty(), List::of, NEVER_DUE, 2 * 2, sleeper)) {
+      audit.poll();
+      assertThat(audit.lag()).hasValue(7);
+      long waited = sleeper.nanoTime();
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      assertThat(audit.hasBacklog()).isTrue();
+      assertThat(audit.lag()).hasValue(3);
+      assertThat(sleeper.nanoTime()).isEqualTo(waited);
+    }
+  }
+
+  @Test
   void theTimeOfAReadOfTheEndsIsClaimedWhenTheBacklogHasReachedThem() throws Exception {
     commit(3, 2);
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {

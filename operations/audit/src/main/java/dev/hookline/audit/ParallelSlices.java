@@ -1,0 +1,70 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/** Splits offset ranges into slices of a bounded size, and compares them on all cores. */
+final class ParallelSlices {
+  /** Bounds the keys that ClickHouse holds in memory for one statement. */
+  static final int MAX_RECORDS = 100_000;
+
+  /** A smaller slice would cost more for its statements than for its records. */
+  private static final int MIN_RECORDS = 10_000;
+
+  /** Each thread has a Kafka consumer, and keeps up to two of ClickHouse's cores busy. */
+  private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
+
+  private ParallelSlices() {}
+
+  /** Returns the result of each slice, in the order of their offsets. */
+  static <T> List<T> map(OffsetRanges offsets, Function<OffsetRanges, T> comparison)
+      throws InterruptedException {
+    long count =
+        Math.max(
+            (offsets.size() - 1) / MAX_RECORDS + 1,
+            Math.min(THREADS, offsets.size() / MIN_RECORDS));
+    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    try {
+      List<Future<T>> running =
+          LongStream.range(0, count)
+              .mapToObj(
+                  index -> threads.submit(() -> comparison.apply(slice(offsets, index, count))))
+              .toList();
+      List<T> results = new ArrayList<>();
+      for (Future<T> result : running) {
+        results.add(result.get());
+      }
+      return results;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new IllegalStateException(e.getCause());
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+
+  /**
+   * A slice has a share of each partition, because the rows of one time lie together in ClickHouse.
+   */
+  private static OffsetRanges slice(OffsetRanges offsets, long index, long count) {
+    Map<Integer, Range> ranges = new TreeMap<>(offsets.ranges());
+    ranges.replaceAll(
+        (partition, all) -> {
+          long size = all.to() - all.from();
+          return new Range(
+              all.from() + size * index / count, all.from() + size * (index + 1) / count);
+        });
+    return new OffsetRanges(offsets.topicId(), ranges);
+  }
+}
