@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
       FreshnessBench.class,
       GatewayBench.class,
       PipelineBench.class,
-      SinkBench.class
+      SinkBench.class,
+      SustainedBench.class
     })
 public final class BenchMain {
 

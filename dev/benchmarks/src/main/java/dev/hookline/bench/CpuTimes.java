@@ -2,18 +2,58 @@ package dev.hookline.bench;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.ManagedService;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The CPU time that some processes have used so far, in nanoseconds. */
-public record CpuTimes(Map<ManagedService, Long> nanosByService) {
+public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long> nanosByCompiler) {
 
   /** Reads the times of running processes. */
   public static CpuTimes of(List<ManagedService> services) {
     Map<ManagedService, Long> times = new LinkedHashMap<>();
     services.forEach(service -> times.put(service, nanos(service.pid())));
-    return new CpuTimes(times);
+    return new CpuTimes(times, compilerTimes(services));
+  }
+
+  /**
+   * Returns the JIT compilers' share of the time that the processes have used since this reading.
+   */
+  double compilerShare() {
+    double all =
+        nanosByService.entrySet().stream()
+            .mapToLong(start -> nanos(start.getKey().pid()) - start.getValue())
+            .sum();
+    return compilerTimes(nanosByService.keySet()).entrySet().stream()
+            .mapToLong(now -> now.getValue() - nanosByCompiler.getOrDefault(now.getKey(), 0L))
+            .sum()
+        / all;
+  }
+
+  private static Map<Path, Long> compilerTimes(Collection<ManagedService> services) {
+    Map<Path, Long> times = new HashMap<>();
+    for (ManagedService service : services) {
+      for (File thread :
+          Objects.requireNonNull(new File("/proc/" + service.pid() + "/task").listFiles())) {
+        Path path = thread.toPath();
+        try {
+          if (Files.readString(path.resolve("comm")).contains(" Compiler")) {
+            times.put(
+                path, Long.parseLong(Files.readString(path.resolve("schedstat")).split(" ", 2)[0]));
+          }
+        } catch (IOException e) {
+          // The thread has ended.
+        }
+      }
+    }
+    return times;
   }
 
   /** Reads the time of one running process. */

@@ -3,20 +3,18 @@ package dev.hookline.bench;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,26 +24,31 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the whole stack from HTTP to a visible row. The CPU of the senders does not count. */
+/** Measures the whole stack from HTTP to an audited row. The CPU of the senders does not count. */
 @Command(
     name = "end-to-end",
     description =
         "Measure the throughput from HTTP to ClickHouse, for single events and for batches.")
 public final class EndToEndBench extends Benchmark {
 
-  private static final String TOKEN = UUID.randomUUID().toString();
+  /** The stack is warm once the JIT compilers need less than this share of its CPU. */
+  private static final double WARM_COMPILER_SHARE = 0.05;
+
+  private static final int MAX_WARM_UPS = 10;
 
   /** The senders pause while this many acknowledged events have no row. */
   private static final int MAX_BACKLOG = 100_000;
 
   private record Workload(String name, int bytes, int eventsPerRequest, int connections) {}
 
-  @Option(names = "--seconds", description = "The length of each measurement, and of its warm-up.")
+  @Option(
+      names = "--seconds",
+      description = "The length of each measurement, and of each round of its warm-up.")
   private int seconds = 60;
 
   private final AtomicLong sent = new AtomicLong();
   private volatile long visible;
-  private URI url;
+  private BackendSender sender;
   private ClickHouseClient writer;
   private Path kafkaData;
 
@@ -53,15 +56,18 @@ public final class EndToEndBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--seconds", seconds, 5);
     System.setProperty("http.maxConnections", "256");
-    Path settings =
-        Files.writeString(
-            directory.root().resolve("gateway.yaml"),
-            Files.readString(ROOT.resolve("conf/demo.yaml"))
-                + "  bench: {secrets: {custom-backend: ["
-                + TOKEN
-                + "]}}\n");
+    Path settings = BackendSender.writeSettings(directory);
+    // With the default interval, an audit would fall into some measurements and not into others.
+    Path conf = Files.createDirectories(directory.root().resolve("conf"));
+    try (Stream<Path> files = Files.list(ROOT.resolve("conf"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, conf.resolve(file.getFileName()));
+      }
+    }
+    Files.writeString(
+        conf.resolve("worker.yaml"), "audit: {interval: 10s}\n", StandardOpenOption.APPEND);
     try (Supervisor stack = startStack(directory, settings, /* sync= */ true)) {
-      url = stack.installation().gateway().resolve("/webhooks/custom-backend/bench");
+      sender = new BackendSender(stack.installation());
       writer = stack.installation().requireWriter();
       kafkaData = directory.data(ServerType.KAFKA.label()).resolve("data");
       measure(stack, new Workload("batches of 500 × 500 bytes", 500, 500, 8));
@@ -71,8 +77,14 @@ public final class EndToEndBench extends Benchmark {
 
   private void measure(Supervisor stack, Workload workload)
       throws IOException, InterruptedException {
-    progress(workload.name());
-    flood(workload);
+    double compilerShare = 1;
+    for (int round = 1; round <= MAX_WARM_UPS && compilerShare > WARM_COMPILER_SHARE; round++) {
+      progress(workload.name() + ", warm-up " + round);
+      CpuTimes before = CpuTimes.of(stack.processes());
+      flood(workload);
+      compilerShare = before.compilerShare();
+    }
+    awaitAudit();
     CpuTimes cpu = CpuTimes.of(stack.processes());
     long first = sent.get();
     long kafkaBefore = kafkaBytes();
@@ -81,6 +93,9 @@ public final class EndToEndBench extends Benchmark {
     flood(workload);
     long events = sent.get() - first;
     report.add(workload.name() + ", events/s", events / secondsSince(start));
+    awaitAudit();
+    report.add(workload.name() + ", audited events/s", events / secondsSince(start));
+    report.add(workload.name() + ": JIT compilers' share of the CPU", cpu.compilerShare());
     cpu.reportPerEvent(workload.name(), events, report);
     report.add(
         workload.name() + ": in Kafka, bytes/event",
@@ -88,6 +103,13 @@ public final class EndToEndBench extends Benchmark {
     report.add(
         workload.name() + ": in ClickHouse, bytes/event",
         (double) (clickHouseBytes() - clickHouseBefore) / events);
+  }
+
+  private void awaitAudit() {
+    Sql audited = Sql.of("SELECT sum(rows) FROM v_audits WHERE ok AND continuous");
+    Polling.await("the audit of all events", Duration.ofMinutes(15))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> writer.one(audited, Long.class) >= sent.get());
   }
 
   /** Sums the segments. Their indexes are left out, because Kafka preallocates them. */
@@ -134,7 +156,6 @@ public final class EndToEndBench extends Benchmark {
     return writer.one(Sql.of("SELECT count() FROM normalized_events"), Long.class);
   }
 
-  /** Repeats a request until it is stored, as a sender must. */
   private void send(Workload workload, long deadline) {
     while (System.nanoTime() - deadline < 0) {
       if (sent.get() - visible > MAX_BACKLOG) {
@@ -145,31 +166,8 @@ public final class EndToEndBench extends Benchmark {
       for (int i = 0; i < workload.eventsPerRequest(); i++) {
         body.writeBytes(SmallEvents.body(SmallEvents.id(), workload.bytes()));
       }
-      for (int attempt = 1; post(body.toByteArray()) != HttpURLConnection.HTTP_OK; attempt++) {
-        if (attempt == 10) {
-          throw HooklineException.error("the gateway keeps refusing a request; see target/bench");
-        }
-        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-      }
+      sender.send(body.toByteArray());
       sent.addAndGet(workload.eventsPerRequest());
-    }
-  }
-
-  /** The newer clients would take much of the CPU away from the stack. */
-  private int post(byte[] body) {
-    try {
-      HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection();
-      request.setReadTimeout(60_000);
-      request.setRequestProperty("Authorization", "Bearer " + TOKEN);
-      request.setRequestProperty("Content-Type", "application/json");
-      request.setDoOutput(true);
-      request.getOutputStream().write(body);
-      if (request.getResponseCode() == HttpURLConnection.HTTP_OK) {
-        request.getInputStream().close();
-      }
-      return request.getResponseCode();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -104,7 +104,7 @@ public final class PipelineBench extends Benchmark {
     append(events, any -> DeliveryFactory.smallRecord());
     double large = drainWithState(identities);
     reset();
-    report.atLeast("large state / small state", large / drainWithState(1_000_000), 0.7);
+    report.atLeast("large state / small state", large / drainWithState(1_000_000), 0.85);
   }
 
   /** The job fills its state, and then reads the backlog. Afterwards all of Flink is killed. */

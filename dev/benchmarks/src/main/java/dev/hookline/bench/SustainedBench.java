@@ -1,0 +1,144 @@
+package dev.hookline.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.simulator.traffic.Polling;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.supervisor.Supervisor;
+import dev.hookline.tables.UserTableMigrator;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Sends at a constant rate, and shows whether a lag, the memory or the number of parts keeps
+ * growing.
+ */
+@Command(
+    name = "sustained",
+    description =
+        "Send batches at a constant rate into a keyed table and a rollup, and print the lags each minute.")
+public final class SustainedBench extends Benchmark {
+  private static final int BATCH = 500;
+  private static final int OBJECTS = 500_000;
+  private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(5);
+
+  private static final String TABLE =
+      "{source: custom-backend, key: account, columns: {account: {path: account, type: String}, cents: {path: cents, type: Int64}}}";
+  private static final String ROLLUP =
+      "{from: payments, window: %s, columns: {cents: sum(cents), buyers: uniqExact(account)}}";
+  private static final String ROLLUP_CENTS =
+      "SELECT ifNull(sum(cents), 0) FROM hookline_own.revenue";
+
+  /** Each event has one cent. */
+  private static final String SAMPLE =
+      """
+      SELECT (SELECT count() FROM normalized_events) AS events, (SELECT count() FROM typed_payments) AS typed, (%s) AS rollup,
+          (SELECT now() - toDateTime(max(received_at)) FROM hookline_own.payments_current) AS state_seconds,
+          (SELECT now() - toDateTime(ifNull(max(complete_until), now())) FROM v_audits) AS audit_seconds,
+          (SELECT count() FROM system.parts WHERE active) AS parts"""
+          .formatted(ROLLUP_CENTS);
+
+  private record Sample(
+      long events, long typed, long rollup, long stateSeconds, long auditSeconds, long parts) {}
+
+  @Option(
+      names = "--rate",
+      required = true,
+      description = "Events a second, such as half of what end-to-end reaches with batches.")
+  private int rate;
+
+  @Option(names = "--minutes", description = "How long to send.")
+  private int minutes = 30;
+
+  @Option(names = "--window", description = "The rollup's window.")
+  private String window = "1h";
+
+  private final AtomicLong sent = new AtomicLong();
+
+  @Override
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
+    requireAtLeast("--rate", rate, 10);
+    requireAtLeast("--minutes", minutes, 1);
+    try (Supervisor stack =
+        startStack(directory, BackendSender.writeSettings(directory), /* sync= */ true)) {
+      ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
+      Path folder = Files.createDirectories(directory.data("tables"));
+      Files.writeString(folder.resolve("payments.yaml"), TABLE);
+      Files.writeString(folder.resolve("revenue.yaml"), ROLLUP.formatted(window));
+      if (!new UserTableMigrator(client, this::progress).apply(folder, "")) {
+        throw HooklineException.error("the tables could not be created");
+      }
+      CpuTimes cpu = CpuTimes.of(stack.processes());
+      long start = System.nanoTime();
+      CompletableFuture<Void> sending =
+          CompletableFuture.runAsync(() -> send(new BackendSender(stack.installation()), start));
+      long auditLag = 0;
+      for (int minute = 1; minute <= minutes && !sending.isCompletedExceptionally(); minute++) {
+        Thread.sleep((long) Math.max(0, 1000 * (60 * minute - secondsSince(start))));
+        auditLag = Math.max(auditLag, printSample(stack, client, minute).auditSeconds());
+      }
+      sending.join();
+      report.add("events/s", sent.get() / secondsSince(start));
+      cpu.reportPerEvent("sustained", sent.get(), report);
+      report.atMost(
+          "the audit's highest lag, s", (double) auditLag, 2.0 * AUDIT_INTERVAL.toSeconds());
+      Polling.await("each event once in the rollup", Duration.ofMinutes(10))
+          .until(() -> client.one(Sql.of(ROLLUP_CENTS), Long.class) == sent.get());
+    }
+  }
+
+  private Sample printSample(Supervisor stack, ClickHouseClient client, int minute)
+      throws IOException {
+    long accepted = sent.get();
+    Sample now = client.one(Sql.of(SAMPLE), Sample.class);
+    StringJoiner memory = new StringJoiner(", ");
+    for (ManagedService process : stack.processes()) {
+      String pages =
+          Files.readString(Path.of("/proc/" + process.pid() + "/statm")).split(" ", 3)[1];
+      memory.add(process.name() + " " + Long.parseLong(pages) / 256);
+    }
+    progress(
+        "minute %d: %d events; lag in s: job %d, typed table %d, state %d, rollup %d, audit %d; %d parts; MiB: %s"
+            .formatted(
+                minute,
+                accepted,
+                (accepted - now.events()) / rate,
+                (accepted - now.typed()) / rate,
+                now.stateSeconds(),
+                (accepted - now.rollup()) / rate,
+                now.auditSeconds(),
+                now.parts(),
+                memory));
+    return now;
+  }
+
+  private void send(BackendSender sender, long start) {
+    Random random = new Random(1);
+    while (secondsSince(start) < 60.0 * minutes) {
+      LockSupport.parkNanos((long) (1e9 * ((double) sent.get() / rate - secondsSince(start))));
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      for (int i = 0; i < BATCH; i++) {
+        String fields = "{\"account\":\"acct_" + random.nextInt(OBJECTS) + "\",\"cents\":1,";
+        byte[] event = SmallEvents.body(SmallEvents.id(), 501 - fields.length());
+        body.writeBytes(fields.getBytes(UTF_8));
+        body.write(event, 1, event.length - 1);
+      }
+      sender.send(body.toByteArray());
+      sent.addAndGet(BATCH);
+    }
+  }
+}
