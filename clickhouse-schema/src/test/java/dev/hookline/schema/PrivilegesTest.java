@@ -45,6 +45,7 @@ class PrivilegesTest {
       }
     }
     needed.remove("SELECT ON system.user_directories"); // Migrator handles a denial
+    needed.remove("SELECT ON system.functions"); // ClickHouse lets every user read it
 
     assertThat(needed)
         .isNotEmpty()
