@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>A view inherits no column comments from its table. So if the query is {@code [WITH …] SELECT *
- * [EXCEPT (…)] [, …] FROM table FINAL}, the migrator copies the table's columns with their
- * comments. The file lists only the columns that the query adds.
+ * [EXCEPT (…)] [REPLACE (…)] [, …] FROM table FINAL}, or a {@code UNION ALL} that starts with one,
+ * the migrator copies the table's columns with their comments. The file lists only the columns that
+ * the query adds.
  *
  * @param name the name of the view, and of its file without {@code .sql}
  * @param clauses the text between the name and {@code AS}, such as the columns
@@ -45,7 +46,9 @@ public record View(String name, Kind kind, String clauses, String select, String
 
   private static final Pattern TABLE_PROJECTION =
       Pattern.compile(
-          "(?s)(?:WITH [^\n]+\n)?SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?:,.+)?\\sFROM \\$\\{database}\\.(\\w+) FINAL");
+          "(?s)(?:WITH [^\n]+\n)?(?:SELECT \\* FROM \\(\\s+)?"
+              + "SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?: REPLACE \\([\\w ]+\\))?(?:,.+)?"
+              + "\\sFROM \\$\\{database}\\.(\\w+) FINAL(?: WHERE [^\n]+\\s+UNION ALL\\s.+)?");
   private static final Pattern EXAMPLE = Pattern.compile("(?m)^-- Call it as (.+)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
   private static final Pattern STATEMENT =
