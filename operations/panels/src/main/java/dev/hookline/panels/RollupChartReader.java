@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,9 @@ final class RollupChartReader {
 
   /** The page has this many colours. */
   private static final int GROUPS = 4;
+
+  /** The names of the columns whose values are shown even if people are hidden. */
+  private static final Pattern CATEGORY = Pattern.compile("(.*_)?(currency|status|type|kind|plan)");
 
   /** Groups are never added up, because a column such as {@code uniqExact} has no sum. */
   private static final String SERIES =
@@ -112,11 +116,13 @@ final class RollupChartReader {
               .formatted(GROUPS, Numbers.count(series.get(0).groups(), "group"));
     }
     ResultTable chart = chart(rollup, measure.orElseThrow(), series);
-    about += ", up to " + chart.rows().get(WINDOWS - 1).get(0).text();
+    about +=
+        ", in the %d %ss up to %s"
+            .formatted(WINDOWS, unitName(rollup), chart.rows().get(WINDOWS - 1).get(0).text());
     String warning =
         showsGroups(rollup)
             ? ""
-            : "The groups are numbered because their values may be personal data. Set HOOKLINE_PEOPLE=visible to show them.";
+            : "The groups are numbered because their values may be personal data. HOOKLINE_PEOPLE=visible shows them, but also logins and payloads.";
     return new TableSummary(view, about + ".", warning, query, List.of(), chart);
   }
 
@@ -175,7 +181,7 @@ final class RollupChartReader {
 
   private boolean showsGroups(Rollup rollup) {
     return people != PeopleVisibility.HIDDEN
-        || rollup.groupBy().stream().allMatch("event_type"::equals);
+        || rollup.groupBy().stream().allMatch(CATEGORY.asMatchPredicate());
   }
 
   private static ChronoUnit unit(Rollup rollup) {

@@ -53,6 +53,9 @@ class TableSummaryReaderIT {
     Files.writeString(
         folder.resolve("daily.yaml"),
         "{from: paid, window: 1d, groupBy: cents, columns: {label: any(org), last: count()}}");
+    Files.writeString(
+        folder.resolve("types.yaml"),
+        "{from: paid, window: 1d, groupBy: event_type, columns: {events: count()}}");
     tables.apply(folder, "");
     run("ALTER TABLE typed_broken DROP COLUMN readable");
   }
@@ -91,11 +94,13 @@ class TableSummaryReaderIT {
     assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(2).chart().columns())
         .extracting(ResultTable.Column::name)
         .containsExactly("period_start", "group 1", "group 2");
+    assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(3).about())
+        .endsWith("events of paid, in the 30 days up to 1970-01-01.");
   }
 
   @Test
   void anOwnTableIsCountedAsAWhole() {
-    TableSummary totals = summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(3);
+    TableSummary totals = summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(4);
 
     assertThat(totals.about())
         .containsPattern("2 rows for all organisations, refreshed \\d+ (s|min) ago");

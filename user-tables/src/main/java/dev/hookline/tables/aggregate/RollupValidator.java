@@ -10,6 +10,7 @@ import dev.hookline.tables.typed.TypedViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
@@ -44,15 +45,19 @@ final class RollupValidator {
   private final ClickHouseClient client;
   private final Set<String> forbiddenFunctions;
 
-  /** An empty table with the columns of the typed table's view. */
+  /** The types of the columns of the typed table's view, by their names. */
+  private final Map<String, String> columns;
+
+  /** An empty table with these columns. */
   private final String emptyTable;
 
   RollupValidator(ClickHouseClient client, TypedTable input) {
     this.client = client;
     this.forbiddenFunctions = Set.copyOf(client.strings(Sql.of(FORBIDDEN_FUNCTIONS)));
     StringJoiner structure = new StringJoiner(", ");
-    AggregateCatalog.describe(client, Sql.of(TypedViews.events(client.database(), input)))
-        .forEach((name, type) -> structure.add("`" + name + "` " + type));
+    this.columns =
+        AggregateCatalog.describe(client, Sql.of(TypedViews.events(client.database(), input)));
+    columns.forEach((name, type) -> structure.add("`" + name + "` " + type));
     this.emptyTable = "null(" + Literals.of(structure.toString()) + ")";
   }
 
@@ -107,7 +112,10 @@ final class RollupValidator {
       String reason =
           String.valueOf(e.getMessage())
               .replaceFirst("(?s)^.*DB::Exception: ", "")
-              .replaceFirst("(?is)[ .:]*in (scope|query) .*?(?=\\. Maybe you meant|$)", "");
+              .replaceFirst("(?is)[ .:]*in (scope|query) .*", "");
+      if (e.code() == ClickHouseException.UNKNOWN_IDENTIFIER) {
+        reason += "; the typed table has the columns " + String.join(", ", columns.keySet());
+      }
       throw HooklineException.error(key + ": " + reason, e);
     }
   }

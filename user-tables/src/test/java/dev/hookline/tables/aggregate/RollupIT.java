@@ -166,6 +166,8 @@ class RollupIT {
             "timeZone: Mars")) {
       assertThat(apply(FILE + line)).contains("error", "revenue.yaml", line.split(":", 2)[0] + ":");
     }
+    assertThat(apply(FILE + "where: type = 'paid'"))
+        .contains("`type`; the typed table has the columns org, event_id, event_type, ");
     assertThat(apply(FILE.replace("orders", "v_events")))
         .contains("from: must be one of the typed tables [orders]");
     assertThat(read("cents")).containsExactly("3");
