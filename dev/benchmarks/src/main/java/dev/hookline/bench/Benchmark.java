@@ -110,6 +110,16 @@ public abstract class Benchmark implements Callable<Integer> {
     report.add("one sync of the disk, median, ms", percentile(millis, 50));
   }
 
+  /** Returns the resident memory of a running process. */
+  protected static long residentMib(long pid) {
+    try {
+      String pages = Files.readString(Path.of("/proc/" + pid + "/statm")).split(" ", 3)[1];
+      return Long.parseLong(pages) / 256;
+    } catch (IOException e) {
+      throw HooklineException.error("process " + pid + " has died; see target/bench", e);
+    }
+  }
+
   /** Returns the seconds since a {@link System#nanoTime}. */
   public static double secondsSince(long startNanos) {
     return (System.nanoTime() - startNanos) / 1e9;

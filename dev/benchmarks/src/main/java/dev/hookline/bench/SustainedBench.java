@@ -101,15 +101,12 @@ public final class SustainedBench extends Benchmark {
     }
   }
 
-  private Sample printSample(Supervisor stack, ClickHouseClient client, int minute)
-      throws IOException {
+  private Sample printSample(Supervisor stack, ClickHouseClient client, int minute) {
     long accepted = sent.get();
     Sample now = client.one(Sql.of(SAMPLE), Sample.class);
     StringJoiner memory = new StringJoiner(", ");
     for (ManagedService process : stack.processes()) {
-      String pages =
-          Files.readString(Path.of("/proc/" + process.pid() + "/statm")).split(" ", 3)[1];
-      memory.add(process.name() + " " + Long.parseLong(pages) / 256);
+      memory.add(process.name() + " " + residentMib(process.pid()));
     }
     progress(
         "minute %d: %d events; lag in s: job %d, typed table %d, state %d, rollup %d, audit %d; %d parts; MiB: %s"

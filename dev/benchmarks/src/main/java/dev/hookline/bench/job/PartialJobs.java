@@ -30,6 +30,7 @@ import java.util.function.UnaryOperator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichMapFunction;
+import org.apache.flink.configuration.Configuration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.util.function.BiConsumerWithException;
@@ -41,6 +42,10 @@ public final class PartialJobs {
   static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
 
   static final String WITH_STATE = "with-state";
+  static final String WITH_LITTLE_MEMORY = "with-little-memory";
+
+  /** What RocksDB gets in {@link #WITH_LITTLE_MEMORY}. */
+  static final String LITTLE_MEMORY = "32mb";
 
   private PartialJobs() {}
 
@@ -49,8 +54,11 @@ public final class PartialJobs {
    * the number of identities in its state.
    */
   public static void main(String[] args) throws Exception {
-    var env =
-        StreamExecutionEnvironment.getExecutionEnvironment(WebhookAnalyticsMain.flinkSettings());
+    Configuration settings = WebhookAnalyticsMain.flinkSettings();
+    if (args[0].equals(WITH_LITTLE_MEMORY)) {
+      settings.setString("state.backend.rocksdb.memory.fixed-per-slot", LITTLE_MEMORY);
+    }
+    var env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
     JobConfig config = Settings.load(Path.of(args[1]), JobConfig.class, System.getenv());
     switch (args[0]) {
       case UNPARSED ->
@@ -73,7 +81,7 @@ public final class PartialJobs {
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),
                   new DiscardingSink<>()));
-      case WITH_STATE ->
+      case WITH_STATE, WITH_LITTLE_MEMORY ->
           WebhookPipeline.define(
               env,
               config,

@@ -68,7 +68,7 @@ public final class PipelineBench extends Benchmark {
       paramLabel = "N",
       description =
           "Measure the effect of state size instead: run the whole job on small events,"
-              + " once with N identities in its state and once with a million.")
+              + " with a million identities in its state, with N, and with N in little memory.")
   private int identities;
 
   private ServerGroup stack;
@@ -102,9 +102,32 @@ public final class PipelineBench extends Benchmark {
 
   private void compareStates() throws IOException {
     append(events, any -> DeliveryFactory.smallRecord());
-    double large = drainWithState(identities);
+    double small = drainWithState(1_000_000);
     reset();
-    report.atLeast("large state / small state", large / drainWithState(1_000_000), 0.85);
+    report.atLeast("large state / small state", drainWithState(identities) / small, 0.85);
+    drainWithLittleMemory();
+  }
+
+  /** Continues with the large state, in far less memory than its filters need. */
+  private void drainWithLittleMemory() {
+    int more = events / 3;
+    append(more, any -> DeliveryFactory.smallRecord());
+    String variant = "the same in " + PartialJobs.LITTLE_MEMORY;
+    progress(variant);
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITH_LITTLE_MEMORY, identities))) {
+      CountSample warm = await(flink, sample -> sample.count() >= events + more * 0.3);
+      CountSample end =
+          await(
+              flink,
+              sample -> sample.count() >= events + more * 0.8 || sample.secondsSince(warm) >= 30);
+      report.add(variant + ", events/s", end.perSecondSince(warm));
+      reportMemory(variant, flink);
+    }
+  }
+
+  private void reportMemory(String variant, FlinkCluster flink) {
+    report.add(
+        variant + ": TaskManager, MiB", (double) residentMib(flink.taskManagers().get(0).pid()));
   }
 
   /** The job fills its state, and then reads the backlog. Afterwards all of Flink is killed. */
@@ -118,6 +141,7 @@ public final class PipelineBench extends Benchmark {
       await(flink, sample -> sample.count() == events);
       long bytes = flink.rest().latestCheckpoint().value().orElseThrow().stateBytes();
       report.add(variant + ": state, bytes/identity", (double) bytes / (count + events));
+      reportMemory(variant, flink);
       flink.kill();
       Instant restarted = Instant.now();
       flink.restart();
