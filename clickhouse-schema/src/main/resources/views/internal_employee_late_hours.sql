@@ -1,5 +1,8 @@
 -- The late events, added up from normalized_events: the job does not change an hour that is over.
-CREATE VIEW ${database}.internal_employee_late_hours AS
+-- It does not read v_events, through which a filter on the hour would not reach the index by_hour.
+CREATE VIEW ${database}.internal_employee_late_hours DEFINER = hookline_auditor SQL SECURITY DEFINER AS
+-- v_events.sql explains this line.
+WITH rowNumberInBlock() AS no_predicate_rewrite
 SELECT
     org,
     source,
@@ -15,6 +18,6 @@ SELECT
     sum(contributions['issues_created'])       AS issues_created,
     sum(contributions['issues_resolved'])      AS issues_resolved,
     count()                                    AS events
-FROM ${database}.v_events
+FROM ${database}.normalized_events FINAL
 WHERE late = 1 AND person_id <> '' AND length(contributions) > 0
 GROUP BY org, source, person_id, hour;

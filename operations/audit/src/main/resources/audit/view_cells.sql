@@ -1,4 +1,4 @@
--- Both numbers of every cell (org, source, event type, hour): counted over v_events, and as v_events_by_hour shows it.
+-- Both numbers of every cell (org, source, event type, hour): counted over the events, and as v_events_by_hour shows it.
 -- A cell that one side lacks has 0 events and no average there.
 --
 -- A cell with an event beyond the audited offsets is unverified, and not compared: the event may be in the table and not
@@ -27,7 +27,7 @@ FROM
         CAST(NULL, 'Nullable(Float64)') AS view_size,
         max(${beyond_range}) AS beyond,
         max(${in_range}) AS changed
-    FROM v_events
+    FROM normalized_events FINAL -- v_events would hide the index by_hour
     WHERE ${near_event_time}
     GROUP BY org, source, event_type, hour
 
