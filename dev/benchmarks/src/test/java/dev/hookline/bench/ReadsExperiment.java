@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ class ReadsExperiment {
 
   private static final int EVENTS = Integer.getInteger("events", 5_000_000);
   private static final int FILLED_EVENTS = EVENTS / 10;
+  private static final int LATE_EVENTS = 7;
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final String PLAIN =
@@ -135,7 +137,7 @@ class ReadsExperiment {
     TableUpdater updater = new TableUpdater(client, Runnable::run, Runnable::run);
     cpuMillis("building the state and the rollup", () -> catchUp(updater));
     // One event in a thousand is late, so the parts overlap.
-    client.execute(insert.with("rows", "number % 1000 = 1 AND number > 1"));
+    client.execute(insert.with("rows", "number % 1000 = 1 AND number > " + 1000 * LATE_EVENTS));
     catchUp(updater);
 
     client.execute(Sql.of(VIEW_OF_050));
@@ -170,13 +172,19 @@ class ReadsExperiment {
     // Without its view, the state is no longer updated.
     client.execute(Sql.of("DROP VIEW hookline_own.wide_current SYNC"));
     catchUp(updater);
-    double idle = cpuMillis("a poll without new events", updater::poll);
-    client.execute(insert.with("rows", "number = 1"));
-    report.atMost(
-        "refresh / recount",
-        (cpuMillis("a poll after one late event", updater::poll) - idle) / recount,
-        0.05);
+    report.atMost("refresh / recount", refreshMillis(updater, insert) / recount, 0.05);
     assertThat(analyst.text(year, "TSV")).isNotEqualTo(results.get(year));
+  }
+
+  /** A single refresh is too short to stand out from the server's background work. */
+  private double refreshMillis(TableUpdater updater, Sql insert) {
+    List<Double> millis = new ArrayList<>();
+    for (int event = 0; event < LATE_EVENTS; event++) {
+      double idle = cpuMillis("a poll without new events", updater::poll);
+      client.execute(insert.with("rows", "number = " + (1000 * event + 1)));
+      millis.add(cpuMillis("a poll after one late event", updater::poll) - idle);
+    }
+    return Benchmark.percentile(millis, 50);
   }
 
   private void compareFills() throws IOException {
