@@ -3,6 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -95,6 +96,7 @@ abstract class DataLossInjector implements FaultInjector {
       return; // the schedule restarts dead processes
     }
     RecoveryResult result = recover();
+    MergeBlocker.apply(stack.sql());
     Optional<DataLoss.Span> span =
         result.missing().map(named -> new DataLoss.Span(named.from(), named.until()));
     List<String> findings = findings(result.audit());
@@ -114,6 +116,9 @@ abstract class DataLossInjector implements FaultInjector {
     try (ErasureService erasures =
         new ErasureService(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
       replace();
+      // The sender goes on, so without merges each step would have more parts to read than the
+      // last. A recovery merges duplicates away in any case, and the ledger still shows new ones.
+      MergeBlocker.allowMergesOfEvents(stack.sql());
       return new Recovery(
               stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)
           .run(this::restore, milestone -> {}, events -> {});

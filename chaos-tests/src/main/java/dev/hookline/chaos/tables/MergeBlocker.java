@@ -17,7 +17,17 @@ public final class MergeBlocker {
         max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1,
         parts_to_delay_insert = 100000, parts_to_throw_insert = 100000""";
 
+  private static final String ALLOW_MERGES =
+      """
+      ALTER TABLE normalized_events RESET SETTING
+        max_bytes_to_merge_at_max_space_in_pool, max_bytes_to_merge_at_min_space_in_pool""";
+
   private MergeBlocker() {}
+
+  /** Lets the events merge until the next {@link #apply}. The {@link Ledger} stays unmerged. */
+  public static void allowMergesOfEvents(ClickHouseClient writer) {
+    writer.execute(Sql.of(ALLOW_MERGES));
+  }
 
   /** Blocks merges of the tables that the checkers read without FINAL. */
   public static void apply(ClickHouseClient writer) {

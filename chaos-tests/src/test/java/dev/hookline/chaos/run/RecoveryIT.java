@@ -15,10 +15,7 @@ class RecoveryIT {
           PipelineFault.LOSE_FLINK_STATE,
           PipelineFault.LOSE_KAFKA);
 
-  /**
-   * The suite blocks merges, so at its usual rate each recovery would have more parts to read than
-   * the last, and take longer.
-   */
+  /** The usual rate would leave a slow machine little CPU for the recoveries. */
   private static final int DELIVERIES_PER_SECOND = 3;
 
   /** Long enough for the 300 deliveries that fill each object table. */
