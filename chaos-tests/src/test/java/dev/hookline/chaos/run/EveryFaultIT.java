@@ -2,10 +2,16 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.nemesis.Resource;
+import dev.hookline.testsupport.junit.Thorough;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
 
-/** Injects each kind of fault that needs one broker and loses no data, on one stack. */
+/**
+ * Injects each kind of fault that needs one broker and loses no data, on one stack. Without it,
+ * {@link ClusterIT}, {@link RecoveryIT} and the demo still run a whole stack through faults, and
+ * each component's own tests have the other kinds.
+ */
+@Thorough
 class EveryFaultIT {
 
   /** The job's faults take longest, so each of them starts a step that shorter faults join. */

@@ -24,6 +24,7 @@ import dev.hookline.simulator.system.TestDirectories;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.CondaProgram;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,7 @@ class MetricsStackIT {
     environment.put("HOOKLINE_ALERT_URL", receiver.url());
     environment.put("HOOKLINE_ALERT_NETWORK", "private");
     try {
+      assumeTrue(Boolean.getBoolean("hookline.thorough"));
       Path program = new CondaProgram("gitea", "gitea", "1.25.5").findOrSkip();
       gitea = new GiteaServer(program, HOME.resolve("gitea.log"));
       gitea.createUsers();
@@ -169,7 +171,9 @@ class MetricsStackIT {
     }
   }
 
+  /** The providers' tests have recorded deliveries of the same Gitea. */
   @Nested
+  @Thorough
   class Gitea extends GiteaChecks {
     Gitea() {
       super(stack, gitea);
