@@ -70,12 +70,13 @@ class DefinerViewsIT {
     String password = server.passwordOf(Password.MIGRATION);
     new Migrator(MigrationSettings.of(url, MigrationSettings.MIGRATION, password, "")).migrate();
     migration = new ClickHouseClient(url, MigrationSettings.MIGRATION, password, "hookline");
-    for (String table : List.of("normalized_events", "rejected_events")) {
-      migration.execute(
-          Sql.of(
-              "INSERT INTO %s (org, source, payload) SELECT 'acme', 'shop', '{\"n\": 1, \"note\": \"%s\"}'"
-                  .formatted(table, PAYLOAD)));
-    }
+    String row = "SELECT 'acme', 'shop', '{\"n\": 1, \"note\": \"%s\"}'".formatted(PAYLOAD);
+    migration.execute(Sql.of("INSERT INTO rejected_events (org, source, payload) " + row));
+    migration.execute(
+        Sql.of(
+            "INSERT INTO normalized_events (org, source, payload, late, person_id, contributions) "
+                + row
+                + ", 1, '7', map('reviews', 1)"));
     for (String table : List.of("sales", "old")) {
       Files.writeString(
           folder.resolve(table + ".yaml"),
