@@ -19,6 +19,7 @@ class ShardsWithFilesIT {
   class Jobs extends ExactlyOnceJobIT {}
 
   @Nested
+  @Thorough
   class Servers extends ServerFaultsIT {}
 
   @Nested

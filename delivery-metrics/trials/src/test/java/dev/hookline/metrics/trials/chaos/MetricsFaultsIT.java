@@ -3,12 +3,15 @@ package dev.hookline.metrics.trials.chaos;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.run.ShortSchedules;
+import dev.hookline.testsupport.junit.Thorough;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
  * Injects the faults that reach the worker, on a stack with the application, and checks the facts.
+ * {@code FactStoreFaultsIT} has the same guarantee without a stack.
  */
+@Thorough
 class MetricsFaultsIT {
   @Test
   void theFactsEqualAFreshComputationAfterKills() throws Exception {
