@@ -269,7 +269,10 @@ class TablesReaderIT {
 
   @Test
   void anObjectThatIsMissingChangedOrInventedIsAViolation() {
+    // The shared database has skipped the migration of the objects.
+    run("DROP DATABASE " + database + " SYNC");
     new Migrator(settings).migrate();
+    Ledger.create(writer);
     definitionChanged = true;
     EventLoader rows = new EventLoader();
     for (int id = 1; id <= 3; id++) {
