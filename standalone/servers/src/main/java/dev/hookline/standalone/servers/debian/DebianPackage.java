@@ -118,7 +118,7 @@ public record DebianPackage(String name, String remedy) {
     }
   }
 
-  /** Downloads the package, even if it is installed, and those that an installation would add. */
+  /** Asks apt-get which packages an installation would add, and downloads them. */
   private CommandOutput download(String aptGet, List<String> options, Path directory) {
     CommandOutput simulated =
         run(
@@ -128,13 +128,12 @@ public record DebianPackage(String name, String remedy) {
     if (simulated.exitCode() != 0) {
       return simulated;
     }
-    List<String> download = new ArrayList<>(List.of(aptGet, "download", name));
+    List<String> download = new ArrayList<>(List.of(aptGet, "download"));
     simulated
         .text()
         .lines()
         .filter(line -> line.startsWith("Inst "))
         .map(line -> line.split(" ", 3)[1])
-        .filter(added -> !added.equals(name))
         .forEach(download::add);
     return run(directory, download, options);
   }
