@@ -110,8 +110,9 @@ execution:
     # An event waits for half of it on average. Each checkpoint costs an insert for each table with new rows.
     interval: 1500 ms
     min-pause: 500 ms
-    # above the time that a sink may spend on writing what a checkpoint holds
-    timeout: 120 s
+    # The first checkpoint after a start or a full compaction copies the whole state; this allows 30 GB at 100 MB/s.
+    # It must also be above the time that a sink may spend on writing what a checkpoint holds.
+    timeout: 300 s
     mode: EXACTLY_ONCE
     # with Flink's default a SIGTERM would delete the checkpoints
     externalized-checkpoint-retention: RETAIN_ON_CANCELLATION

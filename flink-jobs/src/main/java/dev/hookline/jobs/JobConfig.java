@@ -124,7 +124,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param retryBudget how long the job retries while the server is unavailable; then it fails and
    *     restarts from its checkpoint
    * @param maxUncommitted compressed size of the uncommitted events that each subtask keeps in
-   *     memory
+   *     memory; the rest goes to files. The default is small, because Flink copies what is in
+   *     memory byte by byte, to the committer and into each checkpoint.
    * @param rejectedBlocksDirectory path or URI for blocks whose data the server rejects
    */
   public record ClickHouse(
@@ -134,7 +135,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       Optional<Secret> password,
       @Setting(value = "1s", min = "10ms", max = "1s") Duration flushInterval,
       @Setting(value = "75s", min = "1s") Duration retryBudget,
-      @Setting(value = "16MiB", min = "8MiB") Size maxUncommitted,
+      @Setting(value = "512KiB", min = "512KiB") Size maxUncommitted,
       Optional<String> rejectedBlocksDirectory) {
     /** The timeout of one insert attempt. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
