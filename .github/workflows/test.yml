@@ -133,7 +133,7 @@ jobs:
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" CI=true ./hookline test
       # As root, because ComposeIT kills the processes of containers.
       - name: Run the checks and the long tier, with the official images
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers -Dhookline.thorough=true
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long --containers -Dhookline.thorough=true -Dmutants=2000
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

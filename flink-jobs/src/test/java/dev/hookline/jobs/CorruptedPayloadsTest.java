@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class CorruptedPayloadsTest {
 
   private static final Normalizer NORMALIZER = new WebhookNormalizer(TestEvent.LATENESS);
-  private static final int MUTANTS = Integer.getInteger("mutants", 2_000);
+  private static final int MUTANTS = Integer.getInteger("mutants", 600);
 
   /** The limit counts garbage too, so it also finds work that grows faster than the body. */
   private static final long MAX_ALLOCATED_PER_BYTE = 100;
