@@ -91,7 +91,7 @@ public record WorkerConfig(
   /**
    * The task that audits new records.
    *
-   * @param interval between two audits; missing rows start one earlier
+   * @param interval between the starts of two audits; missing rows start one earlier
    */
   public record Audit(@Setting(value = "5min", min = "10s", max = "10min") Duration interval) {}
 

@@ -88,6 +88,9 @@ public final class ContinuousAudit implements AutoCloseable {
   private boolean hasBacklog;
   private boolean differedBefore;
 
+  /** How long the last audit took. Records have piled up meanwhile, so the pause is shorter. */
+  private Duration lastDuration = Duration.ZERO;
+
   /** Whether a table that lagged has kept the last audit from advancing the time. */
   private boolean awaitsTables;
 
@@ -97,7 +100,7 @@ public final class ContinuousAudit implements AutoCloseable {
    * @param connections with the writer's ClickHouse client
    * @param check the application's check of a sample, which must be cheap
    * @param tables the progress of the users' tables
-   * @param interval from the end of one audit to the next
+   * @param interval from the start of one audit to that of the next
    */
   public ContinuousAudit(
       Connections connections,
@@ -149,15 +152,22 @@ public final class ContinuousAudit implements AutoCloseable {
         position.completeUntil().equals(Instant.EPOCH)
             && markers.oldest().filter(ends -> ends.isReachedBy(committedBefore)).isPresent();
     // After a stored failure, wait for the full interval.
+    Duration pause = history.failed() ? interval : interval.minus(lastDuration);
     boolean due =
-        !history.hasAuditWithin(interval, startedAt)
+        !history.hasAuditWithin(pause, startedAt)
             || (!history.failed()
                 && (hasBacklog
                     || differedBefore
                     || canClaimFirstTime
                     || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))
                     || missingRows.anyIn(log, inserted)));
-    return due ? store(audit(start, position, history)) : Optional.empty();
+    if (!due) {
+      return Optional.empty();
+    }
+    long startNanos = sleeper.nanoTime();
+    AuditReport report = audit(start, position, history);
+    lastDuration = Duration.ofNanos(sleeper.nanoTime() - startNanos);
+    return store(report);
   }
 
   /**

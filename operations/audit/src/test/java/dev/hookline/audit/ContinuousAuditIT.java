@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,23 @@ class ContinuousAuditIT extends AuditedLog {
       assertThat(audit.hasBacklog()).isTrue();
       assertThat(audit.lag()).hasValue(3);
       assertThat(sleeper.nanoTime()).isEqualTo(waited);
+    }
+  }
+
+  @Test
+  void anAuditThatTookAWholeIntervalIsFollowedByNoPause() throws Exception {
+    FakeSleeper sleeper = new FakeSleeper();
+    Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
+    Duration interval = Duration.ofHours(1);
+    Supplier<List<TableProgress>> slowTables =
+        () -> {
+          sleeper.sleep(interval);
+          return List.of();
+        };
+    try (ContinuousAudit audit =
+        new ContinuousAudit(connections, Optional.empty(), slowTables, interval, 100, sleeper)) {
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      assertThat(audit.poll()).isPresent();
     }
   }
 
