@@ -15,9 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
@@ -33,6 +37,10 @@ import picocli.CommandLine.Option;
         "Send batches at a constant rate into a keyed table and a rollup, and print the lags each minute.")
 public final class SustainedBench extends Benchmark {
   private static final int BATCH = 500;
+
+  /** With a single connection, slow responses would lower the rate. */
+  private static final int CONNECTIONS = 8;
+
   private static final int OBJECTS = 500_000;
   private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(5);
 
@@ -67,6 +75,7 @@ public final class SustainedBench extends Benchmark {
   @Option(names = "--window", description = "The rollup's window.")
   private String window = "1h";
 
+  private final AtomicLong scheduled = new AtomicLong();
   private final AtomicLong sent = new AtomicLong();
 
   @Override
@@ -84,15 +93,14 @@ public final class SustainedBench extends Benchmark {
       }
       CpuTimes cpu = CpuTimes.of(stack.processes());
       long start = System.nanoTime();
-      CompletableFuture<Void> sending =
-          CompletableFuture.runAsync(() -> send(new BackendSender(stack.installation()), start));
+      CompletableFuture<Void> sending = startSenders(stack, start);
       long auditLag = 0;
       for (int minute = 1; minute <= minutes && !sending.isCompletedExceptionally(); minute++) {
         Thread.sleep((long) Math.max(0, 1000 * (60 * minute - secondsSince(start))));
         auditLag = Math.max(auditLag, printSample(stack, client, minute).auditSeconds());
       }
       sending.join();
-      report.add("events/s", sent.get() / secondsSince(start));
+      report.atLeast("events/s", sent.get() / secondsSince(start), 0.95 * rate);
       cpu.reportPerEvent("sustained", sent.get(), report);
       report.atMost(
           "the audit's highest lag, s", (double) auditLag, 2.0 * AUDIT_INTERVAL.toSeconds());
@@ -123,10 +131,20 @@ public final class SustainedBench extends Benchmark {
     return now;
   }
 
+  private CompletableFuture<Void> startSenders(Supervisor stack, long start) {
+    BackendSender sender = new BackendSender(stack.installation());
+    ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
+    CompletableFuture<?>[] senders = new CompletableFuture<?>[CONNECTIONS];
+    Arrays.setAll(senders, any -> CompletableFuture.runAsync(() -> send(sender, start), threads));
+    threads.shutdown();
+    return CompletableFuture.allOf(senders);
+  }
+
   private void send(BackendSender sender, long start) {
-    Random random = new Random(1);
+    Random random = ThreadLocalRandom.current();
     while (secondsSince(start) < 60.0 * minutes) {
-      LockSupport.parkNanos((long) (1e9 * ((double) sent.get() / rate - secondsSince(start))));
+      double dueSeconds = (double) scheduled.getAndAdd(BATCH) / rate;
+      LockSupport.parkNanos((long) (1e9 * (dueSeconds - secondsSince(start))));
       ByteArrayOutputStream body = new ByteArrayOutputStream();
       for (int i = 0; i < BATCH; i++) {
         String fields = "{\"account\":\"acct_" + random.nextInt(OBJECTS) + "\",\"cents\":1,";
