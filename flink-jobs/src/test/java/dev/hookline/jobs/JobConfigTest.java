@@ -58,7 +58,7 @@ class JobConfigTest {
                     Optional.of(new Secret("sesame")),
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(75),
-                    Size.parse("16MiB"),
+                    Size.parse("512KiB"),
                     Optional.empty()),
                 new JobConfig.Dedup(Duration.ofDays(7)),
                 new JobConfig.Windows(
