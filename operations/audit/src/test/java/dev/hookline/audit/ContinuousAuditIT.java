@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,15 +77,16 @@ class ContinuousAuditIT extends AuditedLog {
   @Test
   void anAuditThatTookAWholeIntervalIsFollowedByNoPause() throws Exception {
     FakeSleeper sleeper = new FakeSleeper();
-    Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
     Duration interval = Duration.ofHours(1);
-    Supplier<List<TableProgress>> slowTables =
+    BooleanSupplier slowOutbox =
         () -> {
           sleeper.sleep(interval);
-          return List.of();
+          return false;
         };
+    Connections others = connections(STACK.clickHouse().httpUrl());
+    Connections slow = new Connections(others.kafka(), others.flink(), writer(), slowOutbox);
     try (ContinuousAudit audit =
-        new ContinuousAudit(connections, Optional.empty(), slowTables, interval, 100, sleeper)) {
+        new ContinuousAudit(slow, Optional.empty(), List::of, interval, 100, sleeper)) {
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
       assertThat(audit.poll()).isPresent();
     }

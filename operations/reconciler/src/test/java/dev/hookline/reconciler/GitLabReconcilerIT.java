@@ -153,9 +153,9 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     assertThat(gitlab.requests.getAndSet(0)).isEqualTo(3);
 
     hook.put("url", "https://elsewhere.example");
-    IntStream.rangeClosed(1, 101).forEach(id -> gitlab.addHook("projects/" + id, 100 + id, org));
+    IntStream.rangeClosed(1, 200).forEach(id -> gitlab.addHook("projects/" + id, 100 + id, org));
     assertThat(reconcileAfter(10).problems()).isEmpty();
-    assertThat(gitlab.requests).hasValue(206);
+    assertThat(gitlab.requests).hasValue(405);
   }
 
   /** Each call has a new delivery id. */
