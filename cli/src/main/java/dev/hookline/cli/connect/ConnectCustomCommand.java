@@ -26,7 +26,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
       paramLabel = "FILE",
       description =
           "The YAML file that describes the sender. The source is named after the file, so"
-              + " billing.yaml becomes custom-billing.")
+              + " billing.yaml becomes custom-billing. For a shipped source, such as stripe.yaml, the file may have only 'redact'.")
   private Path file;
 
   ConnectCustomCommand() {
@@ -42,7 +42,10 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   @Override
   Map<String, SourceDescription> descriptions() {
     return Map.of(
-        source(), Settings.read(file, keys -> Settings.of(SourceDescription.class, keys)));
+        source(),
+        Settings.read(
+            file,
+            keys -> CustomSources.resolve(source(), Settings.of(SourceDescription.class, keys))));
   }
 
   @Override
@@ -76,8 +79,8 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
     SourceDescription fallback =
         configured.sources().getOrDefault(source(), CustomSources.shipped().get(source()));
     return connection
-        .store()
-        .read(connection.key(), ConnectedSecrets.DESCRIPTION, SourceDescription.class)
-        .or(() -> Optional.ofNullable(fallback));
+        .description()
+        .or(() -> Optional.ofNullable(fallback))
+        .map(written -> CustomSources.resolve(source(), written));
   }
 }

@@ -1,15 +1,24 @@
 package dev.hookline.cli.connect;
 
+import static dev.hookline.clients.JsonObjects.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import dev.hookline.secrets.ConnectedSecrets;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
@@ -34,14 +43,6 @@ class ConnectSenderCommand extends ConnectSecretCommand {
         Token    {secret}
       Send the token in the header Authorization, or as the password of Basic with any user name.
       If the sender can do neither, add ?token=TOKEN to the URL.
-      """;
-
-  private static final String BACKEND_INSTRUCTIONS =
-      """
-      Write one event on each line of events.ndjson, with any further fields:
-        {"id": "order-1", "type": "order.paid", "time": "2026-03-02T09:00:00Z", "cents": 1200}
-      Store up to 10,000 events and 25 MiB at a time. An id that is sent again counts once.
-        curl --fail-with-body --retry 5 {url}/webhooks/{source}/{org} -H 'Authorization: Bearer {secret}' --data-binary @events.ndjson
       """;
 
   @Option(
@@ -97,13 +98,38 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   @Override
   protected String instructions() {
+    Optional<String> shipped = shippedInstructions().filter(any -> descriptions().isEmpty());
+    if (shipped.isPresent()) {
+      return shipped.get();
+    }
     if (hasSecret()) {
       return "The webhook must send to {url}/webhooks/{source}/{org}";
     }
-    if (source().equals("custom-backend") && descriptions().isEmpty()) {
-      return BACKEND_INSTRUCTIONS;
-    }
     return usesToken() ? TOKEN_INSTRUCTIONS : super.instructions();
+  }
+
+  /** Reads the resource SOURCE.txt, which a shipped source has if it is not set up as a webhook. */
+  private Optional<String> shippedInstructions() {
+    try (InputStream in = ConnectSenderCommand.class.getResourceAsStream(source() + ".txt")) {
+      return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Keeps a stored {@code redact} list, so that adding a secret does not end the redaction. */
+  @Override
+  protected ObjectNode sections(ConnectSession connection) {
+    Optional<SourceDescription> stored =
+        connection.description().filter(description -> !description.redact().isEmpty());
+    if (stored.isEmpty()) {
+      return object();
+    } else if (stored.get().signature().isPresent()) {
+      throw HooklineException.error(
+          "%s has its own description with 'redact', which this would remove; run 'hookline connect custom %s FILE' instead"
+              .formatted(source(), connection.key().org()));
+    }
+    return object(ConnectedSecrets.DESCRIPTION, object("redact", stored.get().redact()));
   }
 
   /** A token is in hex, so that it needs no escaping in a URL. */

@@ -22,6 +22,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.net.URI;
@@ -145,6 +146,11 @@ public final class ConnectSession implements AutoCloseable {
     return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
   }
 
+  /** Returns the description that {@code connect custom} has stored, as it was written. */
+  Optional<SourceDescription> description() {
+    return store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class);
+  }
+
   /** Returns the public address of this connection, or else the address of any other connection. */
   Optional<String> knownUrl() {
     return urlOf(key)
@@ -159,9 +165,11 @@ public final class ConnectSession implements AutoCloseable {
   public void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
     List<String> values = secrets.stream().map(Secret::reveal).toList();
     Optional<ConnectionStore.Webhook> stored = store.webhook(key);
+    // A description gets a new revision too, so that activate() waits until it is in force.
     String revision =
         stored
-            .filter(old -> old.secrets().equals(secrets))
+            .filter(
+                old -> old.secrets().equals(secrets) && !sections.has(ConnectedSecrets.DESCRIPTION))
             .map(ConnectionStore.Webhook::revision)
             .orElseGet(() -> UUID.randomUUID().toString().substring(0, 8));
     ObjectNode webhook = object("secrets", values, "url", url.orElse(null), "revision", revision);

@@ -10,6 +10,8 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.provider.Provider;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubAppApi;
 import dev.hookline.reconciler.fake.FakeApiServer;
@@ -215,6 +217,27 @@ class ConnectCommandTest {
     connect("stripe", "acme");
     Path shipped = Files.move(file, directory.resolve("stripe.yaml"));
     assertThat(connect("custom", "acme", shipped.toString()).err()).contains("count twice");
+  }
+
+  @Test
+  void aShippedSourceKeepsItsRedactionWhenItIsConnectedAgain(@TempDir Path directory)
+      throws IOException {
+    connect("posthog", "acme");
+    Path file = Files.writeString(directory.resolve("posthog.yaml"), "redact: properties.$ip");
+    assertThat(connect("custom", "acme", file.toString()).err()).doesNotContain("count twice");
+
+    assertThat(connect("posthog", "acme").out())
+        .containsPattern(
+            "new PostHog\\('\\p{XDigit}+', \\{host: '.*/webhooks/custom-posthog/acme'");
+
+    Provider provider =
+        ConnectedSecrets.addTo(Map.of(), store())
+            .get("acme")
+            .provider("custom-posthog")
+            .orElseThrow();
+    assertThat(((CustomProvider) provider).description())
+        .extracting(SourceDescription::id, SourceDescription::redact)
+        .containsExactly(List.of("uuid"), List.of("properties.$ip"));
   }
 
   @Test

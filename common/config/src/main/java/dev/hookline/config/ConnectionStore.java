@@ -40,8 +40,8 @@ public record ConnectionStore(Path directory) {
    * @param secrets accepted by the gateway; the first one signs imports
    * @param url the gateway's public address; empty if it has none
    * @param previous the secret that a rotation has replaced
-   * @param revision a random text that {@code connect} changes with the secrets; part of their
-   *     names
+   * @param revision a random text that {@code connect} changes with the secrets or the description;
+   *     part of the secrets' names
    */
   public record Webhook(
       @Setting(min = "1") List<Secret> secrets,

@@ -42,7 +42,7 @@ public final class SettingException extends IllegalArgumentException {
   }
 
   /** Returns a copy whose setting is prefixed with the parent's path. */
-  SettingException withParent(String path) {
+  public SettingException withParent(String path) {
     return new SettingException(Binder.child(path, setting), problem, malformed);
   }
 

@@ -25,6 +25,9 @@ public final class JsonBody {
    */
   public static final int MAX_NAME_LENGTH = 50_000;
 
+  /** The maximum length of a number, in characters. */
+  public static final int MAX_NUMBER_LENGTH = 10_000;
+
   private static final byte[] PAYLOAD = "payload=".getBytes(ISO_8859_1);
 
   private static final JsonFactory FACTORY =
@@ -39,7 +42,7 @@ public final class JsonBody {
               StreamReadConstraints.builder()
                   .maxNestingDepth(MAX_DEPTH)
                   .maxStringLength(Topics.MAX_BODY_BYTES)
-                  .maxNumberLength(10_000)
+                  .maxNumberLength(MAX_NUMBER_LENGTH)
                   .maxNameLength(MAX_NAME_LENGTH)
                   .build())
           .build();

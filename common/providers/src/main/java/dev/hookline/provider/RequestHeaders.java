@@ -1,5 +1,6 @@
 package dev.hookline.provider;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The headers of one request. */
@@ -10,4 +11,9 @@ public interface RequestHeaders {
 
   /** Returns the first value of a header. The name is case-insensitive. */
   Optional<String> first(String name);
+
+  /** Returns the names of all headers, for a format that has no fixed set of them. */
+  default List<String> names() {
+    return List.of();
+  }
 }

@@ -20,7 +20,8 @@ import java.util.Set;
  * An organisation in the gateway's settings. Its webhooks are accepted.
  *
  * @param secrets by source; a delivery may be signed with any secret of its source
- * @param sources the descriptions of custom sources, by name; one replaces a shipped description
+ * @param sources the descriptions of custom sources, by name; one {@linkplain CustomSources#resolve
+ *     replaces or extends} a shipped description
  * @param rateLimit empty: no limit
  */
 public record OrganisationConfig(
@@ -33,13 +34,7 @@ public record OrganisationConfig(
 
   /** Validates the sources and their secrets. */
   public OrganisationConfig {
-    for (String name : sources.keySet()) {
-      if (!CustomSources.isCustom(name) || !EventIdentity.isSource(name)) {
-        throw new SettingException(
-            "sources." + name,
-            "must be renamed: 'custom-' and up to 25 of a-z, 0-9 and -, such as custom-billing");
-      }
-    }
+    sources.forEach(OrganisationConfig::validateSource);
     secrets.forEach((source, list) -> validate(source, provider(sources, source), list));
   }
 
@@ -61,8 +56,21 @@ public record OrganisationConfig(
 
   private static Optional<Provider> provider(Map<String, SourceDescription> sources, String name) {
     return sources.containsKey(name)
-        ? Optional.of(new CustomProvider(name, sources.get(name)))
+        ? Optional.of(new CustomProvider(name, CustomSources.resolve(name, sources.get(name))))
         : Providers.find(name);
+  }
+
+  private static void validateSource(String name, SourceDescription description) {
+    if (!CustomSources.isCustom(name) || !EventIdentity.isSource(name)) {
+      throw new SettingException(
+          "sources." + name,
+          "must be renamed: 'custom-' and up to 25 of a-z, 0-9 and -, such as custom-billing");
+    }
+    try {
+      var unused = CustomSources.resolve(name, description);
+    } catch (SettingException e) {
+      throw e.withParent("sources." + name);
+    }
   }
 
   private static void validate(

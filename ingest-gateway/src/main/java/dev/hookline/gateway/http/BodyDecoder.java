@@ -27,7 +27,7 @@ import java.util.zip.ZipException;
 
 /**
  * Decodes the body of a custom source's delivery after it has been authenticated: decompresses
- * gzip, and converts a form with plain fields to JSON.
+ * gzip, and converts a binary CloudEvent or a form with plain fields to JSON.
  */
 final class BodyDecoder {
 
@@ -44,6 +44,11 @@ final class BodyDecoder {
       throws RefusedDeliveryException {
     Delivery delivery =
         isGzip(received) ? received.withBody(inflate(received.body(), permit)) : received;
+    if (provider.description().cloudEvents() && BinaryCloudEvent.isBinary(delivery.headers())) {
+      reserve(permit, BinaryCloudEvent.MEMORY_FACTOR * delivery.body().length);
+      boolean isRedacted = !provider.description().redact().isEmpty();
+      return delivery.withBody(BinaryCloudEvent.toJson(delivery, isRedacted));
+    }
     boolean isFlatForm =
         provider.usesBearerToken()
             && contentType(provider, delivery) == ContentType.FORM
@@ -167,7 +172,7 @@ final class BodyDecoder {
    * Decodes the bytes, or returns empty if encoding the text again would give different bytes. This
    * ensures that two different inputs never decode to the same text.
    */
-  private static Optional<String> decodeExactly(byte[] bytes, Charset charset) {
+  static Optional<String> decodeExactly(byte[] bytes, Charset charset) {
     return Optional.of(new String(bytes, charset))
         .filter(text -> Arrays.equals(text.getBytes(charset), bytes));
   }

@@ -13,6 +13,7 @@ import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.custom.Redaction;
 import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
@@ -56,7 +57,7 @@ final class DeliveryValidator {
 
   /**
    * Checks that the URL is configured and that the signature headers are well-formed. If a custom
-   * source authenticates with a token, the token is verified here too.
+   * source authenticates with a token that cannot be in the body, the token is verified here too.
    */
   Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
@@ -90,9 +91,23 @@ final class DeliveryValidator {
     if (error.isPresent()) {
       return error.map(DeliveryValidator::refuse);
     }
-    return CustomSources.isCustom(source) && provider.get().usesBearerToken()
+    return CustomSources.isCustom(source)
+            && provider.get().usesBearerToken()
+            && tokenField(org, source).isEmpty()
         ? authenticate(new Delivery(org, source, headers, new byte[0], receivedAt))
         : Optional.empty();
+  }
+
+  private Optional<String> tokenField(String org, String source) {
+    return customProvider(org, source).flatMap(provider -> provider.description().tokenField());
+  }
+
+  /** Returns whether a source's sender may append this path, such as {@code v1/batch}. */
+  boolean acceptsPathSuffix(String org, String source, String suffix) {
+    String path = "/" + (suffix.endsWith("/") ? suffix.substring(0, suffix.length() - 1) : suffix);
+    return customProvider(org, source)
+        .filter(provider -> provider.description().pathSuffix().contains(path))
+        .isPresent();
   }
 
   private static WebhookResponse refuse(SignatureError error) {
@@ -136,7 +151,29 @@ final class DeliveryValidator {
   Optional<WebhookResponse> verify(Delivery delivery) {
     String org = delivery.org();
     return authenticate(delivery)
+        .flatMap(
+            refusal ->
+                tokenField(org, delivery.source())
+                    .map(field -> authenticateByBody(delivery, field))
+                    .orElse(Optional.of(refusal)))
         .or(() -> organisations.takeToken(org).map(time -> WebhookResponse.rateLimited(org, time)));
+  }
+
+  /** Verifies the token in the body of a delivery whose headers have no valid one. */
+  private Optional<WebhookResponse> authenticateByBody(Delivery delivery, String field) {
+    Optional<String> token = BodyToken.find(delivery, field);
+    if (token.isEmpty()) {
+      boolean hasHeader = delivery.headers().first("Authorization").isPresent();
+      return reject(
+          hasHeader ? Problem.INVALID_SIGNATURE : Problem.MISSING_SIGNATURE,
+          ("no header has a current token of '%s', and the first %d bytes of the body are not"
+                  + " well-formed JSON with the token in the field '%s'")
+              .formatted(delivery.org(), BodyToken.searchedBytes(delivery), field));
+    }
+    RequestHeaders onlyToken = name -> token.filter(any -> name.equals(RequestHeaders.QUERY_TOKEN));
+    return authenticate(
+        new Delivery(
+            delivery.org(), delivery.source(), onlyToken, delivery.body(), delivery.receivedAt()));
   }
 
   private Optional<WebhookResponse> authenticate(Delivery delivery) {
@@ -198,12 +235,18 @@ final class DeliveryValidator {
         .map(error -> WebhookResponse.problem(Problem.INVALID_REPORT, error));
   }
 
-  /** Reserves the additional memory for decoding a form. JSON needs none. */
+  /** Reserves the additional memory for decoding a form, and for a redacted copy. */
   Optional<WebhookResponse> reserveBuffer(Delivery delivery, InFlightLimiter.Permit permit) {
     boolean form = contentType(delivery).equals(Optional.of(ContentType.FORM));
-    return !form || permit.reserve(FORM_DECODING_FACTOR * delivery.body().length)
+    long copies = (form ? FORM_DECODING_FACTOR : 0) + (redaction(delivery).isPresent() ? 1 : 0);
+    return copies == 0 || permit.reserve(copies * delivery.body().length)
         ? Optional.empty()
         : Optional.of(WebhookResponse.busy());
+  }
+
+  /** Returns what is removed from the payloads of the delivery's source; empty if nothing is. */
+  Optional<Redaction> redaction(Delivery delivery) {
+    return customProvider(delivery.org(), delivery.source()).flatMap(CustomProvider::redaction);
   }
 
   /** Checks that the body holds one JSON object. */

@@ -116,6 +116,7 @@ public final class GatewayServer implements AutoCloseable {
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
     javalin.routes.post(
         WebhookEndpoint.PATH, context -> endpoint.handle(context, context.pathParam("source"), ""));
+    javalin.routes.post(WebhookEndpoint.PATH + "/<suffix>", endpoint::handleWithSuffix);
     javalin.routes.get(WebhookEndpoint.PATH, endpoint::handleProbe);
     javalin.routes.head(WebhookEndpoint.PATH, endpoint::handleProbe);
     Provider api = Providers.find(ApiProvider.NAME).orElseThrow();
@@ -129,7 +130,7 @@ public final class GatewayServer implements AutoCloseable {
             endpoint.handleUnrouted(
                 context,
                 Problem.NOT_FOUND,
-                "send to /webhooks/{source}/{org}, /api/{org}/deployments or /api/{org}/incidents"));
+                "send to /webhooks/{source}/{org}, /api/{org}/deployments or /api/{org}/incidents; a further path needs 'pathSuffix' in the source's description"));
     javalin.routes.error(
         405,
         context ->

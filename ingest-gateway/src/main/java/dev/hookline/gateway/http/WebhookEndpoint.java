@@ -16,6 +16,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -85,16 +87,36 @@ final class WebhookEndpoint {
                 .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
   }
 
+  /** Handles a delivery to a URL to which an SDK has appended a path. */
+  void handleWithSuffix(Context context) {
+    String source = context.pathParam("source");
+    if (validator.acceptsPathSuffix(
+        context.pathParam("org"), source, context.pathParam("suffix"))) {
+      handle(context, source, "");
+    } else {
+      context.status(Problem.NOT_FOUND.status());
+    }
+  }
+
   /** Handles a GET or HEAD. */
   void handleProbe(Context context) {
     HandshakeResponder.answerProbe(context, validator, clock.instant());
   }
 
   static RequestHeaders headers(Context context) {
-    return name ->
-        name.equals(RequestHeaders.QUERY_TOKEN)
+    return new RequestHeaders() {
+      @Override
+      public Optional<String> first(String name) {
+        return name.equals(QUERY_TOKEN)
             ? queryParameter(context, "token")
             : Optional.ofNullable(context.header(name));
+      }
+
+      @Override
+      public List<String> names() {
+        return Collections.list(context.req().getHeaderNames());
+      }
+    };
   }
 
   /**

@@ -1,10 +1,6 @@
 package dev.hookline.gateway.http;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
-import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.http.BatchSplitter.Slice;
@@ -17,18 +13,11 @@ import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
+import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
-import java.security.MessageDigest;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -48,57 +37,13 @@ final class WebhookHandler {
       new PublishOutcome.Unknown("Kafka did not respond before the deadline");
 
   private final DeliveryValidator validator;
-  private final RecordLimit recordLimit;
+  private final SubmissionFactory submissions;
   private final ClaimService claims;
   private final EventPublisher publisher;
   private final Executor writers;
   private final GatewayMetrics metrics;
   private final MonthLimit months;
   private final BatchWindow batches = new BatchWindow();
-
-  /**
-   * The records that a request stores under one claim: either a single event or all elements of a
-   * batch. A batch that contains only one event uses that event's claim.
-   *
-   * @param elements the number of elements in the batch, or empty for a single event
-   * @param records the records to publish, without the duplicates within the batch
-   */
-  private record Submission(
-      EventIdentity identity,
-      String contentHash,
-      OptionalInt elements,
-      List<WebhookRecord> records) {
-
-    /**
-     * Returns whether this is a duplicate of a stored submission that has the same identity and the
-     * given content hash.
-     */
-    boolean repeats(String earlierHash) {
-      return earlierHash.equals(contentHash)
-          || (records.size() == 1 && records.get(0).retriesDiffer());
-    }
-
-    WebhookResponse accepted() {
-      return elements.isEmpty()
-          ? WebhookResponse.accepted(identity)
-          : WebhookResponse.batch(records.size(), elements.getAsInt() - records.size());
-    }
-
-    WebhookResponse duplicate() {
-      return elements.isEmpty()
-          ? WebhookResponse.duplicate(identity)
-          : WebhookResponse.batch(0, elements.getAsInt());
-    }
-
-    WebhookResponse notStored(String state) {
-      return elements.isEmpty()
-          ? WebhookResponse.notConfirmed(
-              identity, "the event is " + state + " by Kafka; send it again")
-          : WebhookResponse.problem(
-              Problem.NOT_CONFIRMED,
-              "some elements are not confirmed; send the batch again, or in smaller parts");
-    }
-  }
 
   WebhookHandler(
       DeliveryValidator validator,
@@ -110,7 +55,7 @@ final class WebhookHandler {
       MonthLimit months) {
     this.months = months;
     this.validator = validator;
-    this.recordLimit = recordLimit;
+    this.submissions = new SubmissionFactory(recordLimit);
     this.claims = claims;
     this.publisher = publisher;
     this.writers = writers;
@@ -175,53 +120,13 @@ final class WebhookHandler {
     }
   }
 
-  /**
-   * Handles a batch. All records are built before the first one is published, so nothing is stored
-   * if the batch is refused.
-   */
   private PendingResponse handleBatch(
       CustomProvider provider, Delivery batch, InFlightLimiter.Permit permit, Deadline deadline)
       throws RefusedDeliveryException {
     List<Slice> slices =
         BatchSplitter.split(batch.body(), provider.description().each().orElseThrow());
     validator.admitBatch(batch, slices.size(), permit);
-    List<WebhookRecord> records = new ArrayList<>();
-    Map<String, String> contentHashes = new HashMap<>();
-    // The batch's claim includes the event ids, so the same body is not treated as a duplicate if a
-    // changed source description gives its elements different ids.
-    MessageDigest digest = ContentHash.sha256();
-    for (int position = 0; position < slices.size(); position++) {
-      Slice slice = slices.get(position);
-      byte[] payload = slice.payload(batch.body());
-      Identified identified = provider.identifyElement(batch.headers(), payload);
-      WebhookRecord record =
-          record(batch.withBody(payload), ContentType.JSON, identified, position);
-      if (!recordLimit.fits(record)) {
-        return tooLarge("at byte " + slice.start() + ", the element", record);
-      }
-      String earlierHash = contentHashes.putIfAbsent(identified.eventId(), record.contentHash());
-      if (earlierHash == null
-          || !(record.retriesDiffer() || earlierHash.equals(record.contentHash()))) {
-        records.add(record);
-        digest.update((identified.eventId() + " " + record.contentHash()).getBytes(US_ASCII));
-      }
-    }
-    if (records.size() == 1) {
-      WebhookRecord only = records.get(0);
-      return submit(
-          batch,
-          new Submission(
-              only.identity(), only.contentHash(), OptionalInt.of(slices.size()), records),
-          deadline);
-    }
-    // Sort by time, because a large batch is spread over several checkpoints, and each month in a
-    // checkpoint costs an insert (see MonthLimit).
-    records.sort(Comparator.comparing(record -> record.eventTime().orElse(Instant.EPOCH)));
-    String hash = HexFormat.of().formatHex(digest.digest());
-    // No source is called "batch", so this identity cannot collide with that of an event.
-    EventIdentity identity = new EventIdentity(batch.org(), "batch", batch.source() + ":" + hash);
-    return submit(
-        batch, new Submission(identity, hash, OptionalInt.of(slices.size()), records), deadline);
+    return submit(batch, submissions.ofBatch(provider, batch, slices), deadline);
   }
 
   private long unreadableTimes(Delivery delivery, List<WebhookRecord> records) {
@@ -259,7 +164,8 @@ final class WebhookHandler {
 
   private PendingResponse identify(Delivery delivery, Deadline deadline) {
     ContentType contentType = validator.contentType(delivery).orElseThrow();
-    Identification result = validator.provider(delivery).identify(delivery, contentType);
+    Provider provider = validator.provider(delivery);
+    Identification result = provider.identify(delivery, contentType);
     if (result instanceof Identification.Unidentified unidentified) {
       return PendingResponse.of(
           WebhookResponse.problem(Problem.UNIDENTIFIED, unidentified.detail()));
@@ -267,27 +173,21 @@ final class WebhookHandler {
     if (result instanceof Identification.Handshake handshake) {
       return PendingResponse.of(WebhookResponse.handshake(handshake.field(), handshake.value()));
     }
-    WebhookRecord record = record(delivery, contentType, (Identified) result, 0);
-    if (!recordLimit.fits(record)) {
-      return tooLarge("the body", record);
+    try {
+      Submission event = submissions.ofEvent(provider, delivery, contentType, (Identified) result);
+      return submit(delivery, event, deadline);
+    } catch (RefusedDeliveryException e) {
+      return PendingResponse.of(e.response());
     }
-    return submit(
-        delivery,
-        new Submission(
-            record.identity(), record.contentHash(), OptionalInt.empty(), List.of(record)),
-        deadline);
-  }
-
-  private PendingResponse tooLarge(String subject, WebhookRecord record) {
-    String detail =
-        "%s of %d bytes and its metadata exceed Kafka's limit of %s; send less, or raise kafka.maxRecordSize"
-            .formatted(subject, record.body().length, recordLimit.max());
-    return PendingResponse.of(WebhookResponse.problem(Problem.TOO_LARGE, detail));
   }
 
   private PendingResponse submit(Delivery delivery, Submission submission, Deadline deadline) {
     Optional<WebhookResponse> refusal = months.admit(delivery.org(), submission.records());
     long unreadableTimes = unreadableTimes(delivery, submission.records());
+    long missingIds =
+        submission.records().stream()
+            .filter(record -> record.deliveryId().equals(CustomSources.MISSING_ID))
+            .count();
     CompletableFuture<PendingResponse> claimed =
         claims
             .claim(submission.identity(), deadline.remaining().dividedBy(4)) // leave time for Kafka
@@ -295,7 +195,11 @@ final class WebhookHandler {
     return new PendingResponse(
         claimed
             .thenCompose(PendingResponse::response)
-            .thenApply(response -> response.withUnreadableTimes(unreadableTimes))
+            .thenApply(
+                response ->
+                    response
+                        .withWarning("unreadable_times", unreadableTimes)
+                        .withWarning("missing_ids", missingIds))
             // Writing the response may block, so it runs on a separate thread pool.
             .whenCompleteAsync((response, error) -> {}, writers),
         claimed.thenCompose(PendingResponse::bodyReleased));
@@ -346,7 +250,7 @@ final class WebhookHandler {
       Submission submission, Claim claim, PublishOutcome outcome, Deadline deadline) {
     if (outcome.isStored()) {
       return deadline
-          .limit(claim.complete(submission.contentHash()), Transition.UNAVAILABLE)
+          .limit(claim.complete(submission.fingerprint()), Transition.UNAVAILABLE)
           .thenApply(done -> submission.accepted());
     }
     String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
@@ -364,23 +268,7 @@ final class WebhookHandler {
   private static void confirmLate(
       Submission submission, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
     if (outcome.isStored() && !sent.isStored()) {
-      var unused = claim.complete(submission.contentHash());
+      var unused = claim.complete(submission.fingerprint());
     }
-  }
-
-  private static WebhookRecord record(
-      Delivery delivery, ContentType contentType, Identified identified, int batchPosition) {
-    return new WebhookRecord(
-        new EventIdentity(delivery.org(), delivery.source(), identified.eventId()),
-        identified.hookId(),
-        identified.deliveryId(),
-        identified.eventType(),
-        contentType,
-        delivery.receivedAt(),
-        ContentHash.of(delivery.body()),
-        delivery.body(),
-        identified.eventTime(),
-        identified.retriesDiffer(),
-        batchPosition);
   }
 }

@@ -130,13 +130,10 @@ record WebhookResponse(
     return status < 300 && !label.equals(HANDSHAKE);
   }
 
-  /**
-   * Adds the number of stored events in which the time field of the source's description could not
-   * be read.
-   */
-  WebhookResponse withUnreadableTimes(long events) {
+  /** Adds a number of stored events that the sender should be warned of, unless it is 0. */
+  WebhookResponse withWarning(String field, long events) {
     if (events > 0 && isStored()) {
-      fields.put("unreadable_times", events);
+      fields.put(field, events);
     }
     return this;
   }

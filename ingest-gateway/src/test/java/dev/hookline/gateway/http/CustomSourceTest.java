@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RecordLimit;
@@ -20,7 +21,9 @@ import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Lateness;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.secrets.OrganisationConfig;
 import java.time.Clock;
 import java.time.Duration;
@@ -172,6 +175,77 @@ class CustomSourceTest implements EventPublisher {
     assertThat(handle(delivery).status()).isEqualTo(401);
   }
 
+  @Test
+  void anElementWithoutItsIdIsReported() {
+    describe("custom-a", Map.of("each", ".", "id", "id"));
+
+    WebhookResponse response = send("custom-a", "[{\"id\":1},{\"ID\":2}]");
+
+    assertThat(response.fields().path("missing_ids").asInt()).isOne();
+    assertThat(published)
+        .extracting(WebhookRecord::deliveryId)
+        .containsExactly("", CustomSources.MISSING_ID);
+  }
+
+  @Test
+  void nothingThatIsStoredDependsOnARedactedValue() {
+    describe("custom-a", Map.of("id", "id", "redact", "card"));
+    send("custom-a", "{\"id\":1,\"card\":\"4242\"}");
+    String form = "payload=%7B%22id%22%3A2%2C%22card%22%3A4242%7D&card=4242";
+    Map<String, String> headers = new TreeMap<>(signed(form));
+    headers.put("Content-Type", "application/x-www-form-urlencoded");
+    send("custom-a", headers, form, NOW);
+
+    assertThat(published)
+        .allMatch(record -> record.contentHash().equals(ContentHash.of(record.body())))
+        .extracting(record -> new String(record.body(), UTF_8))
+        .containsExactly("{\"id\":1,\"card\":null}", "{\"id\":2,\"card\":null}");
+  }
+
+  /** The job finds conflicts only between records with the same hook id. */
+  @Test
+  void aRetryIsADuplicateAfterTheListHasChangedButAnotherBodyIsAConflict() {
+    List<List<String>> lists = List.of(List.of(), List.of("a"), List.of("a", "b"));
+    for (int first = 0; first < lists.size(); first++) {
+      String event = "{\"id\":%d,\"a\":1,\"b\":2}".formatted(first);
+      describe("custom-a", Map.of("id", "id", "redact", lists.get(first)));
+      assertThat(send("custom-a", event).label()).isEqualTo("accepted");
+      for (List<String> later : lists) {
+        describe("custom-a", Map.of("id", "id", "redact", later));
+        assertThat(send("custom-a", event).label()).isEqualTo("duplicate");
+      }
+    }
+    assertThat(published).extracting(WebhookRecord::hookId).hasSize(3).doesNotHaveDuplicates();
+
+    send("custom-a", "{\"id\":2,\"c\":3}");
+    assertThat(published.get(3).hookId()).isEqualTo(published.get(2).hookId());
+    assertThat(published.get(3).retriesDiffer()).isFalse();
+  }
+
+  @Test
+  void aRedactedElementNeedsItsId() {
+    describe("custom-a", Map.of("each", ".", "id", "id", "redact", "ip"));
+
+    assertRefused(send("custom-a", "[{\"id\":1},{\"ip\":2}]"), 400, "element 2");
+    assertThat(published).isEmpty();
+  }
+
+  @Test
+  void aShippedSourceIsRedactedInEveryFormat() {
+    configure(
+        Map.of(
+            "secrets", Map.of("custom-cloudevents", List.of("secret")),
+            "sources", Map.of("custom-cloudevents", Map.of("redact", "data.ip"))));
+    Map<String, String> headers = Map.of("Authorization", "secret", "ce-id", "1");
+
+    assertRefused(send("custom-cloudevents", headers, "{\"ip\":1", NOW), 400, "'redact'");
+    send("custom-cloudevents", headers, "{\"ip\":1}", NOW);
+
+    assertThat(onlyEvent().payload().json())
+        .asString(UTF_8)
+        .isEqualTo("{\"id\":\"1\",\"data\":{\"ip\":null}}");
+  }
+
   private static void assertRefused(WebhookResponse response, int status, String detail) {
     assertThat(response.status()).isEqualTo(status);
     assertThat(response.fields().path("detail").asText()).contains(detail);
@@ -210,14 +284,25 @@ class CustomSourceTest implements EventPublisher {
   }
 
   private WebhookResponse handle(Delivery delivery) {
-    InFlightLimiter.Permit permit = new InFlightLimiter(1, 1_000).tryEnter().orElseThrow();
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 10_000).tryEnter().orElseThrow();
     return handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(3))).response().join();
   }
 
   private static Delivery delivery(
       String source, Map<String, String> headers, String body, Instant at) {
-    return new Delivery(
-        "acme", source, name -> Optional.ofNullable(headers.get(name)), body.getBytes(UTF_8), at);
+    RequestHeaders request =
+        new RequestHeaders() {
+          @Override
+          public Optional<String> first(String name) {
+            return Optional.ofNullable(headers.get(name));
+          }
+
+          @Override
+          public List<String> names() {
+            return List.copyOf(headers.keySet());
+          }
+        };
+    return new Delivery("acme", source, request, body.getBytes(UTF_8), at);
   }
 
   /** Returns the event that the job makes of the only published record. */

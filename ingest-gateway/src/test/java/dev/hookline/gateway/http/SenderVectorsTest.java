@@ -141,9 +141,13 @@ class SenderVectorsTest implements EventPublisher {
       }
     }
     String url =
-        "http://127.0.0.1:%d/webhooks/%s/%s?%s"
+        "http://127.0.0.1:%d/webhooks/%s/%s%s?%s"
             .formatted(
-                port, source, vector.path("org").asText("acme"), vector.path("query").asText());
+                port,
+                source,
+                vector.path("org").asText("acme"),
+                vector.path("pathSuffix").asText(),
+                vector.path("query").asText());
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(url))
             .timeout(Duration.ofMinutes(2))

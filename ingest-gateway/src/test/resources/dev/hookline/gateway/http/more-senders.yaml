@@ -20,7 +20,7 @@ sources:
     id: event_id
     type: type
     time: created_at
-  custom-segment:
+  custom-segment-webhook:
     signature: header:X-Signature
     hash: sha1
     each: .
@@ -29,7 +29,6 @@ sources:
     time: timestamp
     retriesDiffer: true
 
-  custom-cloudevents: {signature: token, each: ., id: [id, source], type: type, time: time}
   custom-cloudevents-binary: {signature: token, id: ["header:ce-id", "header:ce-source"], type: "header:ce-type", time: "header:ce-time"}
   custom-postmark: {signature: token, type: RecordType}   # no event id; the time's field depends on the type
   custom-azure-devops: {signature: token, id: id, type: eventType, time: createdDate, retriesDiffer: true}

@@ -1,5 +1,7 @@
 package dev.hookline.provider.custom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -19,14 +21,11 @@ import dev.hookline.provider.custom.SignatureScheme.Message;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
-import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,11 +45,12 @@ public class CustomProvider implements Provider {
   private final Optional<Selector> timestamp;
   private final IdSelector id;
   private final Optional<Selector> signedId;
-  private final List<Selector> type;
+  private final TypeSelector type;
   private final Optional<Selector> time;
   private final Optional<Selector> echo;
   private final List<String> paths;
   private final PathTree pathTree;
+  private final Optional<Redaction> redaction;
 
   /** Creates the provider of the source with this name. */
   public CustomProvider(String name, SourceDescription description) {
@@ -64,17 +64,19 @@ public class CustomProvider implements Provider {
         id.parts().stream()
             .findFirst()
             .filter(part -> description.signed().contains(SourceDescription.ID));
-    type = description.type().stream().map(text -> Selector.parse("type", text)).toList();
+    type =
+        new TypeSelector(
+            description.type().stream().map(text -> Selector.parse("type", text)).toList());
     time = description.time().map(text -> Selector.parse("time", text));
     echo = description.echo().map(text -> Selector.parse("echo", text));
     paths =
         Stream.concat(
-                Stream.concat(id.parts().stream(), type.stream()),
+                Stream.concat(id.parts().stream(), type.parts().stream()),
                 Stream.of(timestamp, time, echo).flatMap(Optional::stream))
-            .filter(selector -> !selector.isHeader())
-            .map(Selector::name)
+            .flatMap(selector -> selector.paths().stream())
             .toList();
     pathTree = PathTree.of(paths);
+    redaction = Redaction.of(description);
   }
 
   @Override
@@ -84,6 +86,11 @@ public class CustomProvider implements Provider {
 
   public SourceDescription description() {
     return description;
+  }
+
+  /** Returns what is removed from each payload; empty if nothing is. */
+  public Optional<Redaction> redaction() {
+    return redaction;
   }
 
   /**
@@ -121,7 +128,9 @@ public class CustomProvider implements Provider {
   public Optional<SignatureError> validateSignatureHeaders(
       RequestHeaders headers, Instant receivedAt) {
     if (description.usesToken()) {
-      return TokenScheme.validate(headers).map(SignatureError::malformed);
+      return TokenScheme.validate(headers)
+          .filter(missing -> description.tokenField().isEmpty())
+          .map(SignatureError::malformed);
     }
     Optional<String> missingId =
         signedId
@@ -173,7 +182,7 @@ public class CustomProvider implements Provider {
   public Identification identify(Delivery delivery, ContentType contentType) {
     RequestHeaders headers = delivery.headers();
     Fields fields = fields(contentType, delivery.body());
-    Optional<String> givenId = id.read(headers, fields);
+    Optional<String> givenId = readId(headers, fields);
     Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
     if (givenId.isEmpty() && challenge.isPresent()) {
       return new Identification.Handshake(echo.get().name(), challenge.get());
@@ -188,61 +197,43 @@ public class CustomProvider implements Provider {
               + ambiguity.get()
               + " (docs/connect/custom-sources.md#ambiguous-signed-texts)");
     }
-    if (!type.isEmpty() && readType(headers, fields).isEmpty()) {
-      return new Identification.Unidentified(
-          "%s%s must be a text of 1 to %d characters"
-              .formatted(
-                  type.get(0),
-                  type.get(0).read(headers, () -> fields).isEmpty() ? " is missing; it" : "",
-                  WebhookRecord.MAX_LABEL_LENGTH));
-    }
-    return identify(headers, delivery.body(), fields);
+    Optional<String> typeError = type.validate(headers, fields);
+    return typeError.isPresent()
+        ? new Identification.Unidentified(typeError.get())
+        : identify(headers, delivery.body(), fields);
   }
 
   private Identification.Identified identify(RequestHeaders headers, byte[] body, Fields fields) {
-    Optional<String> givenId = id.read(headers, fields).filter(Labels::isLabel);
-    String eventType = readType(headers, fields).orElse(DEFAULT_TYPE);
+    Optional<String> givenId = readId(headers, fields).filter(Labels::isLabel);
+    String eventType = type.read(headers, fields).orElse(DEFAULT_TYPE);
+    // A custom source has no delivery id, and repeating the event id would waste disk space.
+    String deliveryId = CustomSources.isCustom(name) ? "" : givenId.orElse("");
     return new Identification.Identified(
         givenId.orElseGet(() -> ContentHash.ofEvent(eventType, body)),
-        /* hookId= */ "",
-        // A custom source has no delivery id, and repeating the event id would waste disk space.
-        CustomSources.isCustom(name) ? "" : givenId.orElse(""),
+        redaction.map(Redaction::hookId).orElse(""),
+        givenId.isEmpty() && !id.parts().isEmpty() ? CustomSources.MISSING_ID : deliveryId,
         eventType,
-        time.flatMap(selector -> selector.read(headers, () -> fields)).flatMap(this::parseTime),
+        time.flatMap(selector -> selector.read(headers, () -> fields))
+            .flatMap(description::parseTime),
         description.retriesDiffer());
+  }
+
+  /** CloudEvents allows any text as an id, so one that is not a valid label is hashed. */
+  private Optional<String> readId(RequestHeaders headers, Fields fields) {
+    return id.read(headers, fields)
+        .map(
+            text ->
+                !description.cloudEvents() || text.isEmpty() || Labels.isLabel(text)
+                    ? text
+                    : ContentHash.of(text.getBytes(UTF_8)));
   }
 
   /**
    * Identifies an element of a batch. If its id or type is unusable, the default is used instead of
-   * refusing the batch.
+   * refusing the batch, and a missing id is marked with {@link CustomSources#MISSING_ID}.
    */
   public Identification.Identified identifyElement(RequestHeaders headers, byte[] element) {
     return identify(headers, element, fields(ContentType.JSON, element));
-  }
-
-  private Optional<Instant> parseTime(String text) {
-    Optional<Instant> absolute =
-        description.timeUnit().isPresent()
-            ? Timestamps.parseInUnit(text, description.timeUnit().get().fractionDigits)
-            : Timestamps.parseAny(text);
-    return absolute.or(
-        () -> description.timeZone().flatMap(zone -> Timestamps.parseLocal(text, ZoneId.of(zone))));
-  }
-
-  /**
-   * Joins the parts of the event type with dots, skipping missing ones. Returns empty if the first
-   * part is missing or the result is too long.
-   */
-  private Optional<String> readType(RequestHeaders headers, Fields fields) {
-    StringJoiner joined = new StringJoiner(".");
-    for (Selector part : type) {
-      part.read(headers, () -> fields).filter(text -> !text.isBlank()).ifPresent(joined::add);
-      if (joined.length() == 0) {
-        break;
-      }
-    }
-    return Optional.of(joined.toString())
-        .filter(text -> !text.isEmpty() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH);
   }
 
   /**
@@ -260,8 +251,7 @@ public class CustomProvider implements Provider {
     Fields fields = fields(record.contentType(), record.body());
     RequestHeaders none = name -> Optional.empty();
     Identification.Identified fromBody = identify(none, record.body(), fields);
-    String eventType =
-        type.stream().anyMatch(Selector::isHeader) ? record.eventType() : fromBody.eventType();
+    String eventType = type.header().isPresent() ? record.eventType() : fromBody.eventType();
     Optional<String> eventId =
         id.parts().isEmpty()
             ? Optional.of(ContentHash.ofEvent(eventType, record.body()))
@@ -308,7 +298,7 @@ public class CustomProvider implements Provider {
   public String eventId(OutgoingWebhook webhook) {
     if (id.parts().isEmpty()) {
       return ContentHash.ofEvent(
-          type.isEmpty() ? DEFAULT_TYPE : webhook.eventType(), webhook.body());
+          type.parts().isEmpty() ? DEFAULT_TYPE : webhook.eventType(), webhook.body());
     }
     return id.read(
             header -> Optional.of(webhook.deliveryId()), fields(ContentType.JSON, webhook.body()))
@@ -322,10 +312,9 @@ public class CustomProvider implements Provider {
    */
   @Override
   public Optional<String> eventTypeField() {
-    return type.isEmpty()
+    return type.parts().isEmpty()
         ? Optional.of("")
-        : Optional.of(type.get(0).name())
-            .filter(any -> type.stream().noneMatch(Selector::isHeader));
+        : Optional.of(type.parts().get(0).name()).filter(any -> type.header().isEmpty());
   }
 
   @Override
@@ -347,10 +336,7 @@ public class CustomProvider implements Provider {
             : webhook.sentAt().getEpochSecond();
     timestamp.ifPresent(selector -> selector.write(headers, Long.toString(signedAt)));
     id.parts().forEach(selector -> selector.write(headers, webhook.deliveryId()));
-    type.stream()
-        .filter(Selector::isHeader)
-        .findFirst()
-        .ifPresent(selector -> selector.write(headers, webhook.eventType()));
+    type.header().ifPresent(selector -> selector.write(headers, webhook.eventType()));
     time.ifPresent(selector -> selector.write(headers, webhook.sentAt().toString()));
     if (description.usesToken()) {
       headers.put("Authorization", "Bearer " + secret.reveal());

@@ -46,7 +46,7 @@ record IdSelector(List<Selector> parts) {
       Optional<String> value =
           part.isHeader()
               ? id.length() == 0 ? first : Optional.of(part.read(headers, Fields::new).orElse(""))
-              : text(fields.value(part.name()));
+              : text(part.value(fields));
       if (value.isEmpty()) {
         return Optional.of(""); // without this part, different events could share an id
       }

@@ -10,12 +10,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Says where a value of a request is: at a dotted path in the body, or in {@code header:Name}. A
  * prefix may follow the name, as in {@code header:Stripe-Signature t=}. A prefixed value ends at a
- * space, a comma or a semicolon. Of {@code header:Old|New}, the first header that is present
- * counts.
+ * space, a comma or a semicolon. Of {@code header:Old|New} or {@code old|new}, the first header or
+ * field that is present counts.
  */
 final class Selector {
 
@@ -31,7 +32,7 @@ final class Selector {
 
   private Selector(boolean isHeader, String name, String prefix) {
     this.isHeader = isHeader;
-    this.names = isHeader ? List.of(name.split("\\|")) : List.of(name);
+    this.names = List.of(name.split("\\|"));
     this.prefix = prefix;
     this.entry = Pattern.compile("(?<![^ ,;])" + Pattern.quote(prefix) + "([^ ,;]+)");
   }
@@ -46,7 +47,7 @@ final class Selector {
     if (header.matches()) {
       return new Selector(true, header.group(1), header.group(2) == null ? "" : header.group(2));
     }
-    if (PATH.matcher(text).matches()) {
+    if (Stream.of(text.split("\\|", -1)).allMatch(PATH.asMatchPredicate())) {
       return new Selector(false, text, "");
     }
     throw new SettingException(
@@ -59,9 +60,27 @@ final class Selector {
     return isHeader;
   }
 
-  /** Returns the header's first name, or the path. */
+  /** Returns the first header name or path. */
   String name() {
     return names.get(0);
+  }
+
+  /** Returns the paths in the body; none for a header. */
+  List<String> paths() {
+    return isHeader ? List.of() : names;
+  }
+
+  /** Returns the value at the first path that is neither absent nor null, or else at the last. */
+  JsonValue value(Fields body) {
+    JsonValue value = body.value(name());
+    for (int i = 1; i < names.size() && isMissing(value); i++) {
+      value = body.value(names.get(i));
+    }
+    return value;
+  }
+
+  private static boolean isMissing(JsonValue value) {
+    return value.kind() == JsonValue.Kind.ABSENT || value.kind() == JsonValue.Kind.NULL;
   }
 
   /** Returns the whole value of the header. */
@@ -79,10 +98,8 @@ final class Selector {
     if (isHeader) {
       return prefix.isEmpty() ? header(headers) : entries(headers).stream().findFirst();
     }
-    JsonValue value = body.get().value(name());
-    return value.kind() == JsonValue.Kind.ABSENT || value.kind() == JsonValue.Kind.NULL
-        ? Optional.empty()
-        : Optional.of(value.text());
+    JsonValue value = value(body.get());
+    return isMissing(value) ? Optional.empty() : Optional.of(value.text());
   }
 
   /** Returns each entry of the header that has the prefix, without the prefix. */

@@ -29,7 +29,7 @@ final class SignatureScheme {
 
   SignatureScheme(SourceDescription description) {
     this.description = description;
-    signature = Selector.parse("signature", description.signature());
+    signature = Selector.parse("signature", description.signature().orElseThrow());
     int body = description.signed().indexOf(SourceDescription.BODY);
     beforeBody = description.signed().substring(0, body);
     afterBody = description.signed().substring(body + SourceDescription.BODY.length());

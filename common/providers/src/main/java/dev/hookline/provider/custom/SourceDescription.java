@@ -2,16 +2,20 @@ package dev.hookline.provider.custom;
 
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import dev.hookline.provider.json.Timestamps;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * How a sender signs and identifies its events, as docs/connect/custom-sources.md describes it. All
- * texts but {@code signed} are {@linkplain Selector selectors}.
+ * texts that say where a value is are {@linkplain Selector selectors}.
  *
- * @param signature where the HMAC is, in hex or base64; or {@code token}
+ * @param signature where the HMAC is, in hex or base64; or {@code token}. If it is empty, the
+ *     description only adds {@code redact} to a shipped one; see {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}
  * @param timestamp when the request was signed; empty if a request may have any age
@@ -27,9 +31,13 @@ import java.util.regex.Pattern;
  * @param retriesDiffer whether another body with a known id is a duplicate, and not a conflict
  * @param echo the field of a handshake, which the response repeats
  * @param handshake the sender whose test of the URL is answered
+ * @param tokenField a top-level field of the body that may hold the token; it is never stored
+ * @param pathSuffix the paths that the sender may append to the URL, such as {@code /v1/batch}
+ * @param cloudEvents whether a CloudEvent in binary mode is converted to the structured format
+ * @param redact the paths whose values are removed from each payload; see {@link Redaction}
  */
 public record SourceDescription(
-    @Setting(example = "header:X-Signature sha256=") String signature,
+    Optional<String> signature,
     @Setting("{body}") String signed,
     Optional<String> timestamp,
     @Setting("false") boolean milliseconds,
@@ -43,13 +51,19 @@ public record SourceDescription(
     Optional<String> timeZone,
     @Setting("false") boolean retriesDiffer,
     Optional<String> echo,
-    Optional<HandshakeKind> handshake) {
+    Optional<HandshakeKind> handshake,
+    Optional<String> tokenField,
+    @Setting(bracketsOptional = true) List<String> pathSuffix,
+    @Setting("false") boolean cloudEvents,
+    @Setting(bracketsOptional = true, max = "200") List<String> redact) {
 
   static final String BODY = "{body}";
   static final String TIMESTAMP = "{timestamp}";
   static final String ID = "{id}";
 
   private static final String TOKEN = "token";
+
+  private static final Pattern PATH_SUFFIX = Pattern.compile("(/[\\w.-]+){1,10}");
 
   private static final Pattern SIGNED =
       Pattern.compile(
@@ -102,39 +116,27 @@ public record SourceDescription(
 
   /** Validates the selectors, and that the keys fit together. */
   public SourceDescription {
+    boolean usesToken = signature.filter(TOKEN::equals).isPresent();
     require(
-        signature.equals(TOKEN) || Selector.parse("signature", signature).isHeader(),
+        usesToken
+            || signature.map(text -> Selector.parse("signature", text).isHeader()).orElse(true),
         "signature",
         "must be a header, such as 'header:X-Signature sha256=', or 'token'");
     require(
-        !signature.equals(TOKEN)
-            || (signed.equals(BODY) && timestamp.isEmpty() && key == KeyFormat.TEXT),
+        !usesToken || (signed.equals(BODY) && timestamp.isEmpty() && key == KeyFormat.TEXT),
         "signature",
         "is 'token', so nothing is signed; remove 'signed', 'timestamp' and 'key'");
     Optional<Selector> signedAt = timestamp.map(text -> Selector.parse("timestamp", text));
-    id.forEach(text -> Selector.parse("id", text));
-    type.forEach(text -> Selector.parse("type", text));
-    time.ifPresent(text -> Selector.parse("time", text));
+    List<Selector> stored = new ArrayList<>();
+    id.forEach(text -> stored.add(Selector.parse("id", text)));
+    type.forEach(text -> stored.add(Selector.parse("type", text)));
+    time.ifPresent(text -> stored.add(Selector.parse("time", text)));
     require(
         echo.filter(text -> Selector.parse("echo", text).isHeader() || text.contains("."))
             .isEmpty(),
         "echo",
         "must be a top-level field of the body, such as 'challenge'");
-    require(
-        SIGNED.matcher(signed).matches(),
-        "signed",
-        "must have {body} once, may have {timestamp} and {id}, and at most 99 characters on each"
-            + " side of {body}, such as \"{timestamp}.{body}\"");
-    require(
-        !id.isEmpty() || !signed.contains(ID), "id", "is missing, and 'signed' has {id}; set it");
-    require(
-        timestamp.isPresent() || !signed.contains(TIMESTAMP),
-        "timestamp",
-        "is missing, and 'signed' has {timestamp}; set it");
-    require(
-        signedAt.filter(Selector::isHeader).isEmpty() || signed.contains(TIMESTAMP),
-        "signed",
-        "lacks {timestamp}, so anybody could change that header; add it, or remove 'timestamp'");
+    validateSigned(signed, id, each, signedAt);
     require(
         !id.isEmpty() || signedAt.map(Selector::isHeader).orElse(true),
         "id",
@@ -151,11 +153,64 @@ public record SourceDescription(
         "needs 'id', which tells an event from a handshake; set that");
     require(time.isPresent() || timeUnit.isEmpty(), "timeUnit", "needs 'time'; set that");
     timeZone.ifPresent(zone -> validateTimeZone(zone, time));
+    each.ifPresent(path -> validateBatch(path, id, signedAt, echo));
+    require(usesToken || !cloudEvents, "cloudEvents", "needs 'signature: token'; set that");
+    tokenField.ifPresent(field -> validateTokenField(field, usesToken, handshake, stored));
+    require(
+        pathSuffix.stream().allMatch(PATH_SUFFIX.asMatchPredicate()),
+        "pathSuffix",
+        "must be a path without a slash at its end, such as /v1/batch");
+    require(
+        redact.isEmpty() || signature.isEmpty() || !id.isEmpty(),
+        "redact",
+        "needs 'id'. Without one, an event is identified by its hash, so events that differ only in"
+            + " removed values would count once, and a retry twice if the list changes");
+    redact.forEach(path -> validateRedacted(path, each, stored));
+  }
+
+  private static void validateSigned(
+      String signed, List<String> id, Optional<String> each, Optional<Selector> signedAt) {
+    require(
+        SIGNED.matcher(signed).matches(),
+        "signed",
+        "must have {body} once, may have {timestamp} and {id}, and at most 99 characters on each"
+            + " side of {body}, such as \"{timestamp}.{body}\"");
+    require(
+        !id.isEmpty() || !signed.contains(ID), "id", "is missing, and 'signed' has {id}; set it");
+    require(
+        signedAt.isPresent() || !signed.contains(TIMESTAMP),
+        "timestamp",
+        "is missing, and 'signed' has {timestamp}; set it");
+    require(
+        signedAt.filter(Selector::isHeader).isEmpty() || signed.contains(TIMESTAMP),
+        "signed",
+        "lacks {timestamp}, so anybody could change that header; add it, or remove 'timestamp'");
     require(
         !signed.contains(ID) || (id.size() == 1 && each.isEmpty()),
         "signed",
         "has {id}, which needs one id for the request; remove 'each' and any list in 'id'");
-    each.ifPresent(path -> validateBatch(path, id, signedAt, echo));
+  }
+
+  private static void validateTokenField(
+      String field, boolean usesToken, Optional<HandshakeKind> handshake, List<Selector> stored) {
+    require(
+        field.matches("[\\w$-]+"),
+        "tokenField",
+        "must be a top-level field of the body, such as 'api_key'");
+    require(
+        usesToken && handshake.isEmpty(),
+        "tokenField",
+        "needs 'signature: token' and no 'handshake'; change those, or remove this");
+    Redaction.validate("tokenField", field, stored);
+  }
+
+  private static void validateRedacted(String path, Optional<String> each, List<Selector> stored) {
+    Redaction.validate("redact", path, stored);
+    String elements = each.map(batch -> batch.equals(".") ? "" : batch + ".*.").orElse("");
+    require(
+        elements.isEmpty() || !path.startsWith(elements),
+        "redact",
+        "starts at the element of a batch; remove '%s' from '%s'".formatted(elements, path));
   }
 
   private static void validateTimeZone(String zone, Optional<String> time) {
@@ -185,7 +240,41 @@ public record SourceDescription(
 
   /** Returns whether the sender presents the secret itself. */
   public boolean usesToken() {
-    return signature.equals(TOKEN);
+    return signature.filter(TOKEN::equals).isPresent();
+  }
+
+  /** Returns a copy with another {@code redact} list. */
+  SourceDescription withRedact(List<String> paths) {
+    return new SourceDescription(
+        signature,
+        signed,
+        timestamp,
+        milliseconds,
+        hash,
+        key,
+        each,
+        id,
+        type,
+        time,
+        timeUnit,
+        timeZone,
+        retriesDiffer,
+        echo,
+        handshake,
+        tokenField,
+        pathSuffix,
+        cloudEvents,
+        paths);
+  }
+
+  /** Parses the value of {@code time}; empty if it is unreadable. */
+  Optional<Instant> parseTime(String text) {
+    Optional<Instant> absolute =
+        timeUnit.isPresent()
+            ? Timestamps.parseInUnit(text, timeUnit.get().fractionDigits)
+            : Timestamps.parseAny(text);
+    return absolute.or(
+        () -> timeZone.flatMap(zone -> Timestamps.parseLocal(text, ZoneId.of(zone))));
   }
 
   /** Returns whether both descriptions give each event the same id, type and time. */

@@ -25,7 +25,7 @@ final class TokenScheme {
     return tokens(headers).isEmpty()
         ? Optional.of(
             "the token is missing; send 'Authorization: Bearer TOKEN', the token as the password of"
-                + " Basic, or ?token=TOKEN")
+                + " Basic or as its user without a password, or ?token=TOKEN")
         : Optional.empty();
   }
 
@@ -47,7 +47,9 @@ final class TokenScheme {
     // Malformed Base64 can overflow a buffer in the JDK's decoder (CVE-2026-114938).
     if (basic.matches() && basic.group(1).length() % 4 == 0) {
       String userAndPassword = new String(Base64.getDecoder().decode(basic.group(1)), UTF_8);
-      return userAndPassword.substring(userAndPassword.indexOf(':') + 1);
+      int colon = userAndPassword.indexOf(':');
+      String password = userAndPassword.substring(colon + 1);
+      return password.isEmpty() && colon > 0 ? userAndPassword.substring(0, colon) : password;
     }
     return BEARER.matcher(authorization).replaceFirst("");
   }

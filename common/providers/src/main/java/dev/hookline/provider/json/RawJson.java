@@ -23,6 +23,11 @@ record RawJson(byte[] json, int start) {
     return Text.clean(new String(json, start, length, UTF_8));
   }
 
+  /** Returns the offset after the value, which must be inside an object or array. */
+  int end() {
+    return endOfValue(start);
+  }
+
   /** Visits the array's strings and non-negative integers, each truncated to {@code maxBytes}. */
   void forEachString(int maxBytes, Consumer<String> action) {
     int i = start + 1;

@@ -125,3 +125,40 @@ sources:
     type: type
     time: timestamp
     retriesDiffer: true
+  custom-segment:
+    signature: token
+    tokenField: writeKey
+    pathSuffix: [/v1/batch, /v1/import]
+    each: batch
+    id: messageId
+    type: [type, event]
+    time: timestamp
+    retriesDiffer: true
+  custom-rudderstack:
+    signature: token
+    tokenField: writeKey
+    pathSuffix: [/v1/batch, /v1/import]
+    each: batch
+    id: messageId
+    type: [type, event]
+    # The SDK for Node.js sets only the second, unless the caller gives a time.
+    time: timestamp|originalTimestamp
+    retriesDiffer: true
+  custom-posthog:
+    signature: token
+    tokenField: api_key
+    pathSuffix: /batch
+    each: batch
+    id: uuid
+    type: event
+    time: timestamp
+    retriesDiffer: true
+  custom-cloudevents:
+    signature: token
+    cloudEvents: true
+    each: .
+    id: [id, source]
+    type: type
+    time: time
+    # The same event has other bytes in another mode, and a retry may have a new trace context.
+    retriesDiffer: true

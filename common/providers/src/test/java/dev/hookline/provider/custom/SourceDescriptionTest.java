@@ -70,6 +70,20 @@ class SourceDescriptionTest {
           signature: 'header:S', each: ., id: i, timestamp: t        | timestamp     | must be a header
           signature: header:S, each: ., id: i, signed: '{id}{body}'  | signed        | needs one id
           signature: 'header:S', id: [a, b], signed: '{id}{body}'    | signed        | needs one id
+          redact: a                                                  | signature     | Only a shipped source
+          signature: token, redact: a                                | redact        | needs 'id'
+          signature: token, id: a.b, redact: a                       | redact        | covers the body's field a.b
+          signature: token, id: i, type: [t, a.b], redact: '*.b'     | redact        | covers the body's field a.b
+          signature: token, id: i, time: t, redact: ['*']            | redact        | covers
+          signature: token, id: i, redact: 'items[*].a'              | redact        | such as 'items.*.email'
+          signature: token, id: i, redact: '*_email'                 | redact        | a whole name
+          signature: token, id: i, redact: '$.a'                     | redact        | a path in the body
+          signature: token, each: b, id: i, redact: 'b.*.ip'         | redact        | remove 'b.*.'
+          signature: token, tokenField: a.b                          | tokenField    | top-level field
+          signature: token, id: key, tokenField: key                 | tokenField    | covers
+          signature: 'header:S', tokenField: key                     | tokenField    | needs 'signature: token'
+          signature: 'header:S', cloudEvents: true                   | cloudEvents   | needs 'signature: token'
+          signature: token, pathSuffix: batch                        | pathSuffix    | such as /v1/batch
           """)
   void anErrorNamesItsKey(String keys, String key, String error) {
     assertThatThrownBy(() -> load("custom-a: [s]", "custom-a: {" + keys + "}"))
@@ -85,6 +99,14 @@ class SourceDescriptionTest {
         .hasMessageContainingAll("secrets.custom-a", "custom-stripe", "'sources'");
     assertThatThrownBy(() -> load("custom-svix: [password]", ""))
         .hasMessageContainingAll("secrets.custom-svix[0]", "base64");
+  }
+
+  @Test
+  void aShippedSourceCanBeExtendedOnlyByARedactionThatSuitsIt() {
+    assertThatThrownBy(() -> load("custom-sentry: [s]", "custom-sentry: {redact: a}"))
+        .hasMessageContainingAll("sources.custom-sentry.redact", "needs 'id'");
+    assertThatThrownBy(() -> load("custom-stripe: [s]", "custom-stripe: {redact: a, id: b}"))
+        .hasMessageContainingAll("sources.custom-stripe.signature", "is missing");
   }
 
   private void load(String secrets, String sources) throws IOException {
@@ -104,7 +126,7 @@ class SourceDescriptionTest {
     Secret secret = new Secret("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
     String type = source.equals("custom-slack") ? "{\"type\":\"t\"}" : "\"t\"";
     byte[] body =
-        "{\"id\":1,\"event_id\":2,\"sg_event_id\":3,\"uuid\":4,\"eventType\":\"t\",\"type\":\"t\",\"event_type\":\"t\",\"event\":%s}"
+        "{\"id\":1,\"event_id\":2,\"sg_event_id\":3,\"uuid\":4,\"messageId\":5,\"eventType\":\"t\",\"type\":\"t\",\"event_type\":\"t\",\"event\":%s}"
             .formatted(type)
             .getBytes(UTF_8);
     OutgoingWebhook webhook = new OutgoingWebhook("t", "d-1", "", body, NOW);
@@ -116,7 +138,7 @@ class SourceDescriptionTest {
     assertThat(provider.verifySignature(delivery, List.of(secret))).isTrue();
     Identified identified = (Identified) provider.identify(delivery, ContentType.JSON);
     assertThat(identified.eventId()).isEqualTo(provider.eventId(webhook));
-    assertThat(identified.eventType()).isEqualTo("t");
+    assertThat(identified.eventType()).isIn("t", "t.t");
   }
 
   @ParameterizedTest

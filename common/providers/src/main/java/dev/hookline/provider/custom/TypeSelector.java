@@ -1,0 +1,47 @@
+package dev.hookline.provider.custom;
+
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.Fields;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/** Reads an event's type, which may have several parts. */
+record TypeSelector(List<Selector> parts) {
+
+  /**
+   * Joins the parts with dots, skipping missing ones. Returns empty if the first part is missing or
+   * the result is too long.
+   */
+  Optional<String> read(RequestHeaders headers, Fields fields) {
+    StringJoiner joined = new StringJoiner(".");
+    for (Selector part : parts) {
+      part.read(headers, () -> fields).filter(text -> !text.isBlank()).ifPresent(joined::add);
+      if (joined.length() == 0) {
+        break;
+      }
+    }
+    return Optional.of(joined.toString())
+        .filter(text -> !text.isEmpty() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH);
+  }
+
+  /** Returns an error for the sender if the description has a type that cannot be read. */
+  Optional<String> validate(RequestHeaders headers, Fields fields) {
+    if (parts.isEmpty() || read(headers, fields).isPresent()) {
+      return Optional.empty();
+    }
+    Selector first = parts.get(0);
+    return Optional.of(
+        "%s%s must be a text of 1 to %d characters"
+            .formatted(
+                first,
+                first.read(headers, () -> fields).isEmpty() ? " is missing; it" : "",
+                WebhookRecord.MAX_LABEL_LENGTH));
+  }
+
+  /** Returns the first part that is a header. */
+  Optional<Selector> header() {
+    return parts.stream().filter(Selector::isHeader).findFirst();
+  }
+}

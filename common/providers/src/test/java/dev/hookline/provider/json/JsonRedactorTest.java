@@ -1,0 +1,45 @@
+package dev.hookline.provider.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JsonRedactorTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a         | {"a":"x\\"}","ab":"é","b":{"a":1}}         | {"a":null,"ab":"é","b":{"a":1}}
+          a         | { "é" : 1.50 , "a" : -1e5 }              | { "é" : 1.50 , "a" : null }
+          a         | {"a":{"b":["]"]},"a":true,"\\u0061":[1]}  | {"a":null,"a":null,"\\u0061":null}
+          a.*       | {"a":{"b":1,"c":{"d":2}},"e":3}          | {"a":{"b":null,"c":null},"e":3}
+          a.*.b     | {"a":[{"b":1,"c":2},7,[{"b":3}]]}        | {"a":[{"b":null,"c":2},7,[{"b":null}]]}
+          a.b       | {"a":[{"b":1},{"b":2}],"a.b":3}          | {"a":[{"b":null},{"b":null}],"a.b":null}
+          a.1       | {"a":[1,2,3]}                            | {"a":[1,null,3]}
+          a.b       | {"a":"cus_1"}                            | {"a":"cus_1"}
+          $set.A B  | {"$set":{"A B":"x"}}                     | {"$set":{"A B":null}}
+          a,a.b,*.c | {"a":{"b":1},"d":{"c":2}}                | {"a":null,"d":{"c":null}}
+          """)
+  void removesTheValuesAndKeepsAllOtherBytes(String paths, String json, String redacted) {
+    assertThat(redact(paths, json)).isEqualTo(redacted);
+  }
+
+  @Test
+  void findsValuesBeyondTheParsersBuffer() {
+    String padding = "é".repeat(20_000);
+
+    assertThat(redact("b", "{\"a\":\"%s\",\"b\":\"%1$s\",\"c\":1}".formatted(padding)))
+        .isEqualTo("{\"a\":\"%s\",\"b\":null,\"c\":1}", padding);
+  }
+
+  private static String redact(String paths, String json) {
+    JsonRedactor redactor = new JsonRedactor(List.of(paths.split(",")));
+    return new String(redactor.redact(json.getBytes(UTF_8)), UTF_8);
+  }
+}
