@@ -39,9 +39,10 @@ function sourceRow({ source, url, lastHour, lastDay, lastReceived, refusals, con
   ];
 }
 
-function notes({ source, timeWarning, conflicts }) {
+function notes({ source, idWarning, timeWarning, conflicts }) {
   const mayLackEvents = conflicts > 0 && source.startsWith("custom-");
   return [
+    idWarning,
     timeWarning,
     mayLackEvents &&
       "different events have the same id, so “id” in the description may not be unique. " +

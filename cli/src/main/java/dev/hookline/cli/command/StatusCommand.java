@@ -87,8 +87,10 @@ public final class StatusCommand extends JsonCommand {
         new TableSummaryReader(installation.auditor()).unreadablePayloads().forEach(warnings::add);
         for (SourceSummary source :
             new SourceSummaryReader(installation.auditor()).read("", status.gatewaySettings())) {
-          if (!source.timeWarning().isEmpty()) {
-            warnings.add(source.org() + "/" + source.source() + ": " + source.timeWarning());
+          for (String warning : List.of(source.idWarning(), source.timeWarning())) {
+            if (!warning.isEmpty()) {
+              warnings.add(source.org() + "/" + source.source() + ": " + warning);
+            }
           }
         }
       } catch (HooklineException e) {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     responded
  * @param conflicts the open conflicts
  * @param timeWarning empty unless the source's description names a time that cannot be read
+ * @param idWarning empty unless an event lacked the id that the description names, at most an hour
+ *     before the newest event
  */
 public record SourceSummary(
     String org,
@@ -24,7 +26,14 @@ public record SourceSummary(
     String lastReceived,
     @Nullable Long refusals,
     long conflicts,
-    String timeWarning) {
+    String timeWarning,
+    String idWarning) {
+
+  /** Says that some elements of batches lacked their id, and what to do. */
+  public static String missingIds(long events) {
+    return "the id of %s could not be read, so a hash is used instead, and a retry with other bytes counts twice. For later events, check 'id' in the description"
+        .formatted(Numbers.count(events, "event"));
+  }
 
   /** Says that the times of some events cannot be read, and what to do. */
   public static String unreadableTimes(long events) {

@@ -3,6 +3,7 @@ package dev.hookline.panels;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.custom.CustomSources;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +17,8 @@ public final class SourceSummaryReader {
       SELECT * FROM (
           SELECT org, source, countIf(received_at >= now() - INTERVAL 1 HOUR) AS last_hour, count() AS last_day,
               formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') AS last_received,
+              countIf(delivery_id = {missingId:String}) AS without_id,
+              maxIf(received_at, delivery_id = {missingId:String}) > max(received_at) - INTERVAL 1 HOUR AS lacks_ids,
               countIf(event_time_source = 'received') AS without_time,
               argMax(event_time_source = 'received', received_at) AS newest_lacks_time
           FROM internal_events_unmerged
@@ -46,7 +49,8 @@ public final class SourceSummaryReader {
         counts.put(nameOf(secret), ResultRow.MISSING);
       }
     }
-    ResultRow.query(clickhouse, Sql.of(COUNTS).bind("org", org))
+    ResultRow.query(
+            clickhouse, Sql.of(COUNTS).bind("org", org).bind("missingId", CustomSources.MISSING_ID))
         .forEach(row -> counts.put(nameOf(row.json()), row));
     return counts.entrySet().stream()
         .map(entry -> summary(entry.getKey(), entry.getValue().json(), gateway))
@@ -67,6 +71,8 @@ public final class SourceSummaryReader {
         secrets.stream().anyMatch(secret -> secret.path("has_time").asBoolean())
             && (counts.path("newest_lacks_time").asBoolean()
                 || withoutTime * 2 > counts.path("last_day").asLong());
+    // A single missing id matters, because its event can count twice.
+    boolean lacksIds = counts.path("lacks_ids").asBoolean();
     return new SourceSummary(
         org,
         source,
@@ -76,7 +82,8 @@ public final class SourceSummaryReader {
         counts.path("last_received").asText(),
         gateway.isMissingNode() ? null : refusals,
         counts.path("conflicts").asLong(),
-        lacksTimes ? SourceSummary.unreadableTimes(withoutTime) : "");
+        lacksTimes ? SourceSummary.unreadableTimes(withoutTime) : "",
+        lacksIds ? SourceSummary.missingIds(counts.path("without_id").asLong()) : "");
   }
 
   private static List<JsonNode> entriesOf(String name, JsonNode entries) {

@@ -32,9 +32,10 @@ class SourceSummaryReaderIT {
         .execute(
             Sql.of(
                 """
-        INSERT INTO normalized_events (org, source, event_id, received_at, event_time_source)
-        SELECT 'acme', c1, toString(c2), now() - c2, 'received'
-        FROM values(('custom-a', 0), ('custom-a', 7200), ('custom-a', 90000), ('custom-timeless', 0))"""));
+        INSERT INTO normalized_events (org, source, event_id, received_at, event_time_source, delivery_id)
+        SELECT 'acme', c1, toString(c2), now() - c2, 'received', c3
+        FROM values(('custom-a', 0, ''), ('custom-a', 7200, 'missing-id'), ('custom-a', 90000, ''),
+            ('custom-timeless', 0, 'missing-id'))"""));
     database
         .writer()
         .execute(
@@ -55,12 +56,12 @@ class SourceSummaryReaderIT {
                         s.lastDay(),
                         s.refusals(),
                         s.conflicts(),
-                        s.timeWarning()))
+                        s.timeWarning() + s.idWarning()))
         .containsExactly(
             "/webhooks/custom-a/acme 1 2 0 0 " + SourceSummary.unreadableTimes(2),
             "/webhooks/custom-gone/acme 0 0 0 1 ",
             "/webhooks/custom-new/acme 0 0 3 0 ",
-            "/webhooks/custom-timeless/acme 1 1 0 0 ");
+            "/webhooks/custom-timeless/acme 1 1 0 0 " + SourceSummary.missingIds(1));
     assertThat(new SourceSummaryReader(database.analyst()).read("acme", MissingNode.getInstance()))
         .as("without the gateway, the refusals are unknown")
         .extracting(SourceSummary::refusals)

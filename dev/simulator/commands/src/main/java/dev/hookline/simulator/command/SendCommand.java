@@ -156,6 +156,9 @@ public final class SendCommand implements Callable<Integer> {
     String status = response.isMissing() ? "" : " (" + response.status() + ")";
     String reason = response.isAcknowledged() ? "" : ": " + ResponseCounts.reason(response);
     terminal.print(outcome + status + " " + identity + elements + reason);
+    if (body.has("missing_ids")) {
+      terminal.log("warning: " + SourceSummary.missingIds(body.get("missing_ids").asLong()));
+    }
     if (body.has("unreadable_times")) {
       terminal.log(
           "warning: " + SourceSummary.unreadableTimes(body.get("unreadable_times").asLong()));
