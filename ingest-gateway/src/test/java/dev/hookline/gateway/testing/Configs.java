@@ -8,11 +8,13 @@ import dev.hookline.gateway.GatewayConfig.Kafka;
 import dev.hookline.gateway.GatewayConfig.Limits;
 import dev.hookline.gateway.GatewayConfig.Redis;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,9 @@ public final class Configs {
 
   /** The secret of organisation {@code shop}. */
   public static final Secret SECRET_OF_STRIPE = new Secret("whsec_invented");
+
+  /** The token of each source of organisation {@code sdks}. */
+  public static final Secret TOKEN = new Secret("0123456789abcdef0123456789abcdef");
 
   private Configs() {}
 
@@ -67,6 +72,25 @@ public final class Configs {
         config.organisations());
   }
 
+  /** Snowplow has the description from docs/connect/custom-sources.md. */
+  private static OrganisationConfig sdks() {
+    Map<String, List<WebhookSecret>> secrets = new HashMap<>();
+    for (String sdk : List.of("segment", "rudderstack", "posthog", "cloudevents", "snowplow")) {
+      secrets.put("custom-" + sdk, WebhookSecret.listOf(TOKEN));
+    }
+    SourceDescription snowplow =
+        Settings.of(
+            SourceDescription.class,
+            Map.of(
+                "signature", "token",
+                "each", "data",
+                "id", "eid",
+                "type", "e",
+                "time", "ttm|dtm",
+                "retriesDiffer", "true"));
+    return new OrganisationConfig(secrets, Map.of("custom-snowplow", snowplow), Optional.empty());
+  }
+
   private static GatewayConfig config(String kafka, Optional<Redis> redis) {
     InetSocketAddress anyPort = InetSocketAddress.createUnresolved("127.0.0.1", 0);
     return new GatewayConfig(
@@ -94,6 +118,8 @@ public final class Configs {
             "shop",
             new OrganisationConfig(
                 Map.of("custom-stripe", WebhookSecret.listOf(SECRET_OF_STRIPE)), Optional.empty()),
+            "sdks",
+            sdks(),
             "hub-only",
             new OrganisationConfig(
                 Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),
