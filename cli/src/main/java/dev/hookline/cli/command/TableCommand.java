@@ -1,15 +1,18 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.tables.typed.DraftScope;
 import dev.hookline.tables.typed.TypedTableDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,7 +27,8 @@ public final class TableCommand {
 
   @Command(
       name = "draft",
-      description = "Print a table definition inferred from the latest 1,000 payloads.",
+      description =
+          "Print a table definition inferred from the latest 1,000 payloads of one object.",
       footer = {
         "",
         "Save the output as conf/tables/NAME.yaml, and run 'hookline migrate' to create"
@@ -37,25 +41,36 @@ public final class TableCommand {
     private String source;
 
     @Option(
+        names = "--object",
+        paramLabel = "NAME",
+        description = "The object, such as invoice or orders. A draft lists the other objects.")
+    private Optional<String> object = Optional.empty();
+
+    @Option(
         names = "--type",
         paramLabel = "TYPE",
-        description = "Only this event type. Can be repeated.")
+        description = "Only this event type, instead of all types of an object. Can be repeated.")
     private List<String> types = new ArrayList<>();
 
     @Override
     public Integer call() throws InterruptedException {
+      if (object.isPresent() && !types.isEmpty()) {
+        throw HooklineException.error("--object and --type both select the events; remove one");
+      }
       boolean isFullName = CustomSources.isCustom(source) || Providers.find(source).isPresent();
       String fullName = isFullName ? source : CustomSources.PREFIX + source;
       ClickHouseClient auditor = loadInstallation().auditor();
+      Supplier<DraftScope> scope =
+          () ->
+              types.isEmpty()
+                  ? DraftScope.ofObject(auditor, fullName, object)
+                  : DraftScope.ofTypes(fullName, types);
       // An event that was sent a moment ago is still on its way.
-      Sql anyEvent =
-          Sql.of("SELECT org FROM normalized_events WHERE source = {source:String} LIMIT 1")
-              .bind("source", fullName);
       Sleeper.SYSTEM.pollUntil(
           System.nanoTime() + Duration.ofSeconds(15).toNanos(),
           Duration.ofMillis(500),
-          () -> !auditor.strings(anyEvent).isEmpty());
-      context.terminal(false).print(TypedTableDraft.of(auditor, fullName, types));
+          () -> scope.get().hasEvents(auditor));
+      context.terminal(false).print(TypedTableDraft.of(auditor, scope.get()));
       return ExitCode.OK;
     }
   }

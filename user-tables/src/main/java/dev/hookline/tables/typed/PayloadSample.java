@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The fields of a source's latest payloads. It keeps no value. */
@@ -26,8 +25,7 @@ final class PayloadSample {
       SELECT event_id, event_type, toValidUTF8(ifNull(payload, '')) AS json FROM normalized_events
       PREWHERE (org, source, event_type, payload_time, event_id) IN (
           SELECT org, source, event_type, payload_time, event_id FROM normalized_events
-          WHERE source = {source:String} AND NOT payload.null
-              AND (empty({types:Array(String)}) OR event_type IN {types:Array(String)})
+          WHERE source = {source:String} AND NOT payload.null AND event_type IN {types:Array(String)}
           ORDER BY received_at DESC LIMIT 1000)
       LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 64""";
 
@@ -35,8 +33,6 @@ final class PayloadSample {
 
   /** By path, in the order of the payloads. */
   private final Map<String, SampledField> fields = new LinkedHashMap<>();
-
-  final Set<String> eventTypes = new TreeSet<>();
 
   /** The paths of arrays within arrays, which would need a second *. */
   final Set<String> nestedArrays = new LinkedHashSet<>();
@@ -48,7 +44,7 @@ final class PayloadSample {
 
   private PayloadSample() {}
 
-  /** Reads up to 1,000 payloads of these event types, or of all if the list is empty. */
+  /** Reads up to 1,000 payloads of these event types. */
   static PayloadSample read(ClickHouseClient auditor, String source, List<String> types) {
     PayloadSample sample = new PayloadSample();
     auditor.forEach(
@@ -66,7 +62,6 @@ final class PayloadSample {
   private void add(Event event) {
     try {
       addMembers(event, "", List.of(), JSON.readTree(event.json()));
-      eventTypes.add(event.eventType());
       payloads++;
     } catch (JsonProcessingException e) {
       isIncomplete = true;

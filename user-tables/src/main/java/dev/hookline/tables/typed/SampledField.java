@@ -11,15 +11,10 @@ import java.util.regex.Pattern;
 /** What the sampled payloads have at one path, and what a draft concludes from that. */
 final class SampledField {
 
-  private static final Pattern PERSONAL_KEY =
-      words(
-          "e?mail|phone|mobile|address\\d?|street|zip|postal|postcode|city|ip|user_agent|birth\\w*|notes?|latitude|longitude|iban|last4|ssn|tax_ids?|(first|last|middle|full|given|family|user|nick)_?name|login|token|secret|password|url|pdf|site");
-  private static final Pattern PERSONAL_OBJECT =
-      words("address(es)?|(billing|client|customer|payment)_details");
-  private static final Pattern PRODUCT = words("lines?|items?|products?|plans?|prices?|variants?");
+  private static final Pattern PRODUCT =
+      Pattern.compile("(^|_)(lines?|items?|products?|plans?|prices?|variants?)(_|$)");
   private static final Pattern KEPT_KEY =
       Pattern.compile("(.*_)?(ids?|uuid|sku|currency|currency_code|status|state|type|kind)");
-  private static final Pattern MAIL_ADDRESS = Pattern.compile("[^@\\s]@[\\w-]+\\.\\w");
 
   /** The ids that Stripe and others put into fields such as {@code customer}. */
   private static final Pattern PREFIXED_ID =
@@ -35,7 +30,7 @@ final class SampledField {
   private int eventIds;
   private int eventTypes;
   private int prefixedIds;
-  private boolean hasMailAddress;
+  private boolean hasPersonalValue;
   private boolean lacksOffset;
 
   /** Is equal for two fields that have equal values in each payload. */
@@ -46,12 +41,12 @@ final class SampledField {
     this.keys = keys;
   }
 
+  /** Returns {@code source_ip} for {@code sourceIP}, {@code $source_ip} and {@code Source IP}. */
   static String toSnakeCase(String key) {
-    return key.replaceAll("(?<=[a-z0-9])(?=[A-Z])|-", "_").toLowerCase(Locale.ROOT);
-  }
-
-  private static Pattern words(String alternatives) {
-    return Pattern.compile("(^|_)(" + alternatives + ")(_|$)");
+    return key.replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", "_")
+        .replaceAll("[^\\p{L}\\d]+", "_")
+        .replaceAll("^_|_$", "")
+        .toLowerCase(Locale.ROOT);
   }
 
   void add(JsonNode value, String eventId, String eventType) {
@@ -65,7 +60,7 @@ final class SampledField {
     eventIds += text.equals(eventId) ? 1 : 0;
     eventTypes += text.equals(eventType) ? 1 : 0;
     prefixedIds += text.length() < 100 && PREFIXED_ID.matcher(text).matches() ? 1 : 0;
-    hasMailAddress |= MAIL_ADDRESS.matcher(text).find();
+    hasPersonalValue = hasPersonalValue || PersonalDataDetector.isPersonalValue(text);
     lacksOffset |= kind == ValueKind.TIME && text.matches(".{11}[\\d:.]+") && text.contains("-");
     fingerprint = fingerprint * 31 + Objects.hash(eventId, text);
   }
@@ -107,16 +102,21 @@ final class SampledField {
         && (KEPT_KEY.matcher(key()).matches() || prefixedIds == values);
   }
 
+  /** Returns whether it could be the key of a table, which shows it to every analyst. */
+  boolean isObjectId() {
+    return path.matches("(?i)(.*\\.)?id")
+        && kinds.equals(Set.of(ValueKind.TEXT))
+        && !isArray()
+        && !isEventId()
+        && !hasPersonalValue;
+  }
+
+  /** A field that is sometimes an object counts too, because its column would have all members. */
   boolean mayBePersonal() {
-    if (kinds.equals(Set.of(ValueKind.BOOL))) {
-      return false;
-    }
-    List<String> parents = keys.subList(0, keys.size() - 1);
-    boolean isName = key().matches("(.*_)?name") && !PRODUCT.matcher(String.join("_", keys)).find();
-    return hasMailAddress
-        || isName
-        || PERSONAL_KEY.matcher(key()).find()
-        || parents.stream().anyMatch(PERSONAL_OBJECT.asPredicate().or("note_attributes"::equals));
+    return hasPersonalValue
+        || kinds.contains(ValueKind.CONTAINER)
+        || PersonalDataDetector.isPersonalValue(path)
+        || (!kinds.equals(Set.of(ValueKind.BOOL)) && PersonalDataDetector.isPersonalPath(keys));
   }
 
   /**

@@ -6,11 +6,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
@@ -20,12 +18,6 @@ public final class TypedTableDraft {
   private static final int MAX_COLUMNS = 100;
   private static final int MAX_LISTED_FIELDS = 200;
 
-  /** Leaves room for a prefix and a number. */
-  private static final int MAX_NAME_LENGTH = 54;
-
-  private static final Pattern DELETING_TYPE =
-      Pattern.compile("(?i)(^|[^a-z])(deleted?|destroy(ed)?)$");
-
   /** The path of an id within the envelopes that senders put around an object. */
   private static final Pattern WRAPPED_ID =
       Pattern.compile("((data|object|payload|resource|entity)\\.)+id");
@@ -34,7 +26,7 @@ public final class TypedTableDraft {
   private enum Omission {
     PERSONAL("May be personal data. Every analyst reads the table, so add only what you need:"),
     ONLY_NULL("Only null or empty so far, so the type is a guess:"),
-    COPY("Copies of other columns, in these payloads:"),
+    COPY("Copies of event_id, event_type or another column, in these payloads:"),
     NO_ROOM("Over the limit of " + MAX_COLUMNS + " columns:");
 
     final String heading;
@@ -44,6 +36,7 @@ public final class TypedTableDraft {
     }
   }
 
+  private final DraftScope scope;
   private final PayloadSample sample;
   private final List<SampledField> fields;
   private final Optional<SampledField> key;
@@ -51,36 +44,35 @@ public final class TypedTableDraft {
   private final Map<SampledField, String> names = new HashMap<>();
   private final StringJoiner lines = new StringJoiner("\n");
 
-  private TypedTableDraft(PayloadSample sample) {
+  private TypedTableDraft(DraftScope scope, PayloadSample sample) {
+    this.scope = scope;
     this.sample = sample;
     this.fields = sample.fields();
-    this.key = findKey();
+    this.key = scope.isOneObject() ? findKey() : Optional.empty();
     chooseColumns();
   }
 
   /**
    * Returns the file's text.
    *
-   * @param types the event types; empty for all
    * @throws HooklineException if no payload has a field
    */
-  public static String of(ClickHouseClient auditor, String source, List<String> types) {
-    PayloadSample sample = PayloadSample.read(auditor, source, types);
+  public static String of(ClickHouseClient auditor, DraftScope scope) {
+    PayloadSample sample = PayloadSample.read(auditor, scope.source(), scope.types());
     if (sample.fields().isEmpty()) {
-      throw HooklineException.error(
-          "no stored event of %s%s has a payload with a field; send an event, or see what is stored: hookline query 'SELECT DISTINCT source, event_type FROM v_events'"
-              .formatted(source, types.isEmpty() ? "" : " with a type in " + types));
+      throw scope.noPayloadError();
     }
-    return new TypedTableDraft(sample).yaml(source, types);
+    return new TypedTableDraft(scope, sample).yaml();
   }
 
   /** Takes the id in a known envelope, or else the id of the object that has the most fields. */
   private Optional<SampledField> findKey() {
     Comparator<SampledField> byEnvelope =
         Comparator.comparing(id -> WRAPPED_ID.matcher(id.path).matches() ? id.keys.size() : 0);
+    // The id of a CloudEvent is only a part of its event id, so it does not look like a copy.
+    boolean isCloudEvent = fields.stream().anyMatch(field -> field.path.equals("specversion"));
     return fields.stream()
-        .filter(field -> field.key().equals("id") && field.kinds.equals(Set.of(ValueKind.TEXT)))
-        .filter(id -> !id.isArray() && !id.isEventId())
+        .filter(id -> id.isObjectId() && !(isCloudEvent && id.path.equals("id")))
         .filter(id -> WRAPPED_ID.matcher(id.path).matches() || siblings(id) * 2 > fields.size())
         .max(byEnvelope.thenComparing(this::siblings));
   }
@@ -100,7 +92,6 @@ public final class TypedTableDraft {
             .thenComparing(field -> field.keys.size() - (field.isLineItem() ? 1 : 0))
             .thenComparing(field -> -Math.min(field.values, sample.payloads));
     List<SampledField> chosen = new ArrayList<>();
-    Set<String> taken = new HashSet<>(TypedTableFile.EVENT_COLUMNS);
     List<SampledField> sorted = fields.stream().sorted(byImportance).toList();
     for (SampledField field : sorted) {
       if (key.equals(Optional.of(field))) {
@@ -121,28 +112,28 @@ public final class TypedTableDraft {
     }
     // A file needs a column.
     if (chosen.isEmpty()) {
-      omissions.remove(
-          sorted.stream().min(Comparator.comparing(SampledField::mayBePersonal)).orElseThrow());
+      sorted.stream().filter(field -> !field.mayBePersonal()).limit(1).forEach(omissions::remove);
     }
     // The object's own fields get the short names.
     String object = key.map(TypedTableDraft::parentOf).orElse("");
+    ColumnNamer namer = new ColumnNamer(object);
     sorted.stream()
         .sorted(
             Comparator.<SampledField, Boolean>comparing(omissions::containsKey)
-                .thenComparing(field -> !field.path.startsWith(object)))
-        .forEach(field -> names.put(field, addName(field.path, object, taken)));
+                .thenComparing(field -> !field.path.startsWith(object))
+                .thenComparing(field -> field.path.contains("[")))
+        .forEach(field -> names.put(field, namer.name(field.path)));
   }
 
-  private String yaml(String source, List<String> types) {
+  private String yaml() {
     lines.add(
         "# A draft from %s. See docs/read/typed-tables.md."
             .formatted(Numbers.count(sample.payloads, "payload")));
     lines.add(
         "# Every analyst reads these columns. An erasure sets a String to NULL, unless it has 'keep: true'.");
-    lines.add("source: " + source);
-    if (!types.isEmpty()) {
-      lines.add("types: " + types.stream().map(YamlText::quote).toList());
-    }
+    lines.add(
+        "# Whole numbers are Decimal too, because a later fraction would be NULL in an Int64 column.");
+    lines.add(scope.toYaml());
     addKey();
     lines.add("columns:");
     fields.stream()
@@ -165,7 +156,10 @@ public final class TypedTableDraft {
   }
 
   private void addKey() {
-    if (key.isEmpty()) {
+    if (!scope.isOneObject()) {
+      lines.add("# There is no key, because these types seem to describe different objects.");
+      return;
+    } else if (key.isEmpty()) {
       lines.add("# key: [COLUMN]    # the id of an object, which adds the view NAME_current");
       return;
     }
@@ -185,13 +179,10 @@ public final class TypedTableDraft {
                     "version: %s    # decides which row is the newest"
                         .formatted(names.get(field))));
     List<String> deleting =
-        sample.eventTypes.stream()
-            .filter(DELETING_TYPE.asPredicate())
-            .map(YamlText::quote)
-            .toList();
+        scope.types().stream().filter(EventTypeGrouper::isDeletion).map(YamlText::quote).toList();
     lines.add(
         deleting.isEmpty()
-            ? "# deletedBy: [TYPE]    # the event types that delete an object; none has arrived yet"
+            ? "# deletedBy: [TYPE]    # the event types that delete an object"
             : "deletedBy: " + deleting);
   }
 
@@ -216,24 +207,5 @@ public final class TypedTableDraft {
             YamlText.quote(ValueKind.columnType(field.kinds)),
             keep ? ", keep: true" : "",
             field.lacksOffset() ? "    # has no offset: add timeZone, unless it is UTC" : "");
-  }
-
-  /** Returns a valid column name that was not yet in {@code taken}, without the object's path. */
-  private static String addName(String path, String object, Set<String> taken) {
-    String relative = path.startsWith(object) ? path.substring(object.length()) : path;
-    String words = relative.replaceAll("[\\W_]+", "_");
-    int excess = words.length() - MAX_NAME_LENGTH;
-    String tail =
-        excess <= 0 ? words : words.substring(Math.max(excess, words.indexOf('_', excess)));
-    String base = tail.replaceAll("^_|_$", "");
-    // In a query, these words would be constants.
-    if (base.matches("(?i)|\\d.*|null|true|false|inf|infinity|nan")) {
-      base = "field_" + base;
-    }
-    String name = base;
-    for (int number = 2; !taken.add(name); number++) {
-      name = base + "_" + number;
-    }
-    return name;
   }
 }

@@ -29,7 +29,7 @@ enum ValueKind {
   /** The size alone does not tell a time from an amount, whose other values would become NULL. */
   private static final Pattern TIME_KEY =
       Pattern.compile(
-          "(^|_)(at|on|ts|time|timestamp|date|created|updated|modified|expires|start|end|since|until|due|anchor|attempt)(_(ms|utc|gmt))?$|^(date|time)_");
+          "^(?!amount_)(.*_)?(at|on|ts|time|timestamp|date|created|updated|modified|expires|start|end|since|until|due|anchor|attempt)(_(ms|utc|gmt))?$|^(date|time)_");
 
   /** Takes the key in snake_case. */
   static ValueKind of(String key, JsonNode value) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +101,53 @@ class TypedTableDraftIT {
   }
 
   @Test
+  void stripesInvoicesStayRightAmongOtherEventsBeforeAndAfterTheDraft() throws IOException {
+    storeStripe("customer.created", "cus_1", "none");
+    storeStripe("customer.created", "cus_2", "none");
+    storeStripe("invoice.finalized", "in_1", "open");
+
+    String draft = applyDraft("custom-stripe");
+    storeStripe("invoice.paid", "in_2", "paid");
+    storeStripe("invoice.updated", "in_2", "draft");
+    storeStripe("invoice.finalized", "in_2", "open");
+    storeStripe("invoice.deleted", "in_3", "draft");
+    storeStripe("invoice.created", "in_3", "draft");
+    storeStripe("invoice.upcoming", "upcoming_in_4", "draft");
+    storeStripe("customer.subscription.created", "sub_1", "active");
+    shop.fill();
+    shop.catchUp(shop.newUpdater());
+
+    assertThat(shop.current("id, status")).containsExactly("in_1 open", "in_2 paid");
+    assertThat(draft)
+        .contains("--object: customer\n", "  event_object: {path: object,", "# payload_id:")
+        .doesNotContain("_2:");
+    DraftScope refunds = DraftScope.ofObject(shop.writer(), "custom-stripe", Optional.of("refund"));
+    assertThatThrownBy(() -> TypedTableDraft.of(shop.writer(), refunds))
+        .hasMessageContaining("--object: invoice, subscription, customer, invoice.upcoming");
+  }
+
+  @Test
+  void differentObjectsNeverShareAKey() throws IOException {
+    shop.store("custom-shop", "user.created", "e1", 0, 0, "{\"data\": {\"id\": 1}}");
+    shop.store("custom-shop", "order.paid", "e2", 0, 0, "{\"data\": {\"id\": 2}}");
+    shop.store("custom-shop", "order.paid", "e3", 0, 0, "{\"data\": {\"id\": 3}}");
+
+    assertThat(applyDraft()).contains("\ntypes: [order.paid]\nkey: [id]", "--object: user\n");
+    DraftScope both = DraftScope.ofTypes("custom-shop", List.of("order.paid", "user.created"));
+    assertThat(TypedTableDraft.of(shop.writer(), both)).doesNotContain("key:");
+  }
+
+  @Test
+  void neitherACloudEventsIdNorAMailAddressIsAKey() throws IOException {
+    shop.store(
+        "c1:/shop",
+        """
+        {"specversion": "1.0", "id": "c1", "data": {"id": "ada@example.org", "os": "a", "$os": "b"}}""");
+
+    assertThat(applyDraft()).contains("# key:", "# data_id:", " data_os:", " data_dollar_os:");
+  }
+
+  @Test
   void eachOddKeyGetsAColumnWithItsOwnValue() throws IOException {
     String keys =
         "org|org_2|event_time|version|null|select|a.b|a_b|a-b|-|0|$|${HOME}|$${x}|{p:String}|it's|a\\\\|[0]| |# x: y|größe|😀|";
@@ -135,12 +183,27 @@ class TypedTableDraftIT {
   void withoutEventsTheErrorNamesTheSourceAndTheType() {
     shop.store("a", "{\"cents\": 1}");
 
-    assertThatThrownBy(() -> TypedTableDraft.of(shop.writer(), "custom-shop", List.of("payed")))
+    DraftScope payed = DraftScope.ofTypes("custom-shop", List.of("payed"));
+    assertThatThrownBy(() -> TypedTableDraft.of(shop.writer(), payed))
         .hasMessageContainingAll("custom-shop", "payed", "v_events");
   }
 
+  /** All events have the same time. */
+  private void storeStripe(String type, String object, String status) {
+    String payload =
+        """
+        {"id": "%s", "object": "event", "data": {"object": {"id": "%s", "object": "x", "status": "%s"}}}""";
+    String id = type + object;
+    shop.store("custom-stripe", type, id, 0, 0, payload.formatted(id, object, status));
+  }
+
   private String applyDraft() throws IOException {
-    String draft = TypedTableDraft.of(shop.writer(), "custom-shop", List.of());
+    return applyDraft("custom-shop");
+  }
+
+  private String applyDraft(String source) throws IOException {
+    DraftScope scope = DraftScope.ofObject(shop.writer(), source, Optional.empty());
+    String draft = TypedTableDraft.of(shop.writer(), scope);
     assertThat(shop.apply(draft))
         .as(draft)
         .startsWith("created migrated_own.orders")

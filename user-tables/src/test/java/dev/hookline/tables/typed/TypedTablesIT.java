@@ -247,7 +247,8 @@ class TypedTablesIT {
     shop.store("custom-shop", "deleted", "e3", 10, 10, "{\"id\": \"restored\"}");
     shop.store("custom-shop", "updated", "e4", 20, 20, order.formatted("restored", 15));
 
-    shop.apply(TypedTableDraft.of(shop.writer(), "custom-shop", List.of()));
+    DraftScope scope = DraftScope.ofObject(shop.writer(), "custom-shop", Optional.empty());
+    shop.apply(TypedTableDraft.of(shop.writer(), scope));
 
     assertThat(shop.current("id")).containsExactly("restored");
   }

@@ -1,0 +1,98 @@
+package dev.hookline.tables.typed;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Groups event types by the object that they describe, from object-types.yaml or their names. */
+final class EventTypeGrouper {
+
+  private static final Map<String, Map<String, List<String>>> SHIPPED = readShipped();
+
+  /** The verb at the end of {@code order.paid}, {@code orders/create} or {@code OrderShipped}. */
+  private static final Pattern ACTION =
+      Pattern.compile(
+          "(^|[\\W_]|(?<=[a-z])(?=[A-Z]))([A-Z]?[a-z]+ed|[A-Z]+ED|(?i:create|update|delete|destroy|paid|sent))([\\W_]v\\d+)?$");
+
+  private EventTypeGrouper() {}
+
+  /**
+   * Returns the types of each object that has one of these types, in the order in which they
+   * happen. The shipped objects come first and have all their types. The others keep the given
+   * order, except that creations and updates come first, and deletions last.
+   */
+  static Map<String, List<String>> group(String source, List<String> types) {
+    Map<String, List<String>> shipped = SHIPPED.getOrDefault(source, Map.of());
+    Map<String, List<String>> objects = new LinkedHashMap<>(shipped);
+    objects.values().removeIf(all -> Collections.disjoint(all, types));
+    List<String> others = new ArrayList<>(types);
+    objects.values().forEach(others::removeAll);
+
+    List<String> subjects = others.stream().map(EventTypeGrouper::withoutAction).toList();
+    Map<String, List<String>> guessed = new LinkedHashMap<>();
+    for (String type : others) {
+      String name = guessObject(type, subjects);
+      // orders/edited is left out of the shipped orders on purpose.
+      guessed
+          .computeIfAbsent(shipped.containsKey(name) ? type : name, any -> new ArrayList<>())
+          .add(type);
+    }
+    guessed.values().forEach(all -> all.sort(Comparator.comparing(EventTypeGrouper::stage)));
+    guessed.forEach(objects::putIfAbsent);
+    return objects;
+  }
+
+  /** Returns whether these are all types of a shipped object. */
+  static boolean isShipped(String source, List<String> types) {
+    return SHIPPED.getOrDefault(source, Map.of()).containsValue(types);
+  }
+
+  static boolean isDeletion(String type) {
+    return endsWith(type, "deleted?|destroy(ed)?");
+  }
+
+  /**
+   * Takes {@code order.payment_failed} for an order's event if a type such as {@code order.paid}
+   * exists. What is created or deleted, as in {@code order.note_created}, is an object of its own.
+   */
+  private static String guessObject(String type, List<String> subjects) {
+    String parent = type.replaceFirst("[./:][a-z_]+$", "");
+    boolean isOwnObject = endsWith(type, "created?") || isDeletion(type);
+    String name = subjects.contains(parent) && !isOwnObject ? parent : withoutAction(type);
+    return name.isEmpty() ? "unnamed" : name;
+  }
+
+  private static String withoutAction(String type) {
+    return ACTION.matcher(type).replaceFirst("");
+  }
+
+  private static int stage(String type) {
+    if (endsWith(type, "created?")) {
+      return 0;
+    } else if (endsWith(type, "updated?")) {
+      return 1;
+    }
+    return isDeletion(type) ? 3 : 2;
+  }
+
+  private static boolean endsWith(String type, String verbs) {
+    return SampledField.toSnakeCase(type).matches("(.*_)?(" + verbs + ")(_v\\d+)?");
+  }
+
+  private static Map<String, Map<String, List<String>>> readShipped() {
+    try (InputStream in = EventTypeGrouper.class.getResourceAsStream("object-types.yaml")) {
+      return new YAMLMapper().readValue(in, new TypeReference<>() {});
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
