@@ -154,21 +154,23 @@ final class DeliveryValidator {
         .flatMap(
             refusal ->
                 tokenField(org, delivery.source())
-                    .map(field -> authenticateByBody(delivery, field))
+                    .map(field -> authenticateByBody(delivery, field, refusal))
                     .orElse(Optional.of(refusal)))
         .or(() -> organisations.takeToken(org).map(time -> WebhookResponse.rateLimited(org, time)));
   }
 
-  /** Verifies the token in the body of a delivery whose headers have no valid one. */
-  private Optional<WebhookResponse> authenticateByBody(Delivery delivery, String field) {
+  /** Verifies the token in the body of a delivery whose headers have led to this refusal. */
+  private Optional<WebhookResponse> authenticateByBody(
+      Delivery delivery, String field, WebhookResponse refusal) {
     Optional<String> token = BodyToken.find(delivery, field);
     if (token.isEmpty()) {
-      boolean hasHeader = delivery.headers().first("Authorization").isPresent();
-      return reject(
-          hasHeader ? Problem.INVALID_SIGNATURE : Problem.MISSING_SIGNATURE,
-          ("no header has a current token of '%s', and the first %d bytes of the body are not"
-                  + " well-formed JSON with the token in the field '%s'")
-              .formatted(delivery.org(), BodyToken.searchedBytes(delivery), field));
+      return delivery.headers().first("Authorization").isPresent()
+          ? Optional.of(refusal)
+          : reject(
+              Problem.MISSING_SIGNATURE,
+              ("the token is missing; send it in the header Authorization, or in the field '%s'"
+                      + " within the first %d bytes of a well-formed JSON body")
+                  .formatted(field, BodyToken.searchedBytes(delivery)));
     }
     RequestHeaders onlyToken = name -> token.filter(any -> name.equals(RequestHeaders.QUERY_TOKEN));
     return authenticate(
