@@ -98,7 +98,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   @Override
   protected String instructions() {
-    Optional<String> shipped = shippedInstructions().filter(any -> descriptions().isEmpty());
+    Optional<String> shipped = shippedInstructions().filter(any -> usesToken() && isShipped());
     if (shipped.isPresent()) {
       return shipped.get();
     }
@@ -106,6 +106,11 @@ class ConnectSenderCommand extends ConnectSecretCommand {
       return "The webhook must send to {url}/webhooks/{source}/{org}";
     }
     return usesToken() ? TOKEN_INSTRUCTIONS : super.instructions();
+  }
+
+  private boolean isShipped() {
+    return descriptions().values().stream()
+        .allMatch(CustomSources.shipped().get(source())::identifiesLike);
   }
 
   /** Reads the resource SOURCE.txt, which a shipped source has if it is not set up as a webhook. */

@@ -42,10 +42,9 @@ final class BinaryCloudEvent {
   /**
    * Returns the structured event.
    *
-   * @param isRedacted whether the source has a {@code redact} list, which cannot be applied to data
-   *     that is stored as a string
+   * @param encodesText whether text goes into {@code data_base64} too, from where it is redacted
    */
-  static byte[] toJson(Delivery delivery, boolean isRedacted) throws RefusedDeliveryException {
+  static byte[] toJson(Delivery delivery, boolean encodesText) {
     ObjectNode event = attributes(delivery.headers());
     byte[] data = delivery.body();
     String mediaType = mediaType(delivery.headers());
@@ -54,16 +53,11 @@ final class BinaryCloudEvent {
       return event.toString().getBytes(UTF_8);
     } else if (isJson(data, /* mayBeScalar= */ isLabelledJson)) {
       return withField(event, "\"data\":", data, "");
-    } else if (isRedacted) {
-      throw new RefusedDeliveryException(
-          Problem.MALFORMED_BODY,
-          "the event's data is not well-formed JSON, so 'redact' cannot be applied; send JSON, or"
-              + " use a source without 'redact'");
     }
     // The SDK for JavaScript labels a plain string as JSON.
     boolean isText = isLabelledJson || mediaType.startsWith("text/") || mediaType.contains("xml");
     Optional<String> text =
-        isText && data.length <= MAX_TEXT_BYTES
+        isText && !encodesText && data.length <= MAX_TEXT_BYTES
             ? BodyDecoder.decodeExactly(data, UTF_8)
             : Optional.empty();
     return text.isPresent()

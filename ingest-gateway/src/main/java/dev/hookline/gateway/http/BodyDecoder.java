@@ -14,6 +14,7 @@ import dev.hookline.contract.Topics;
 import dev.hookline.gateway.http.InFlightLimiter.Permit;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.Redaction;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,8 +47,8 @@ final class BodyDecoder {
         isGzip(received) ? received.withBody(inflate(received.body(), permit)) : received;
     if (provider.description().cloudEvents() && BinaryCloudEvent.isBinary(delivery.headers())) {
       reserve(permit, BinaryCloudEvent.MEMORY_FACTOR * delivery.body().length);
-      boolean isRedacted = !provider.description().redact().isEmpty();
-      return delivery.withBody(BinaryCloudEvent.toJson(delivery, isRedacted));
+      boolean encodesText = provider.redaction().filter(Redaction::removesEncodedData).isPresent();
+      return delivery.withBody(BinaryCloudEvent.toJson(delivery, encodesText));
     }
     boolean isFlatForm =
         provider.usesBearerToken()

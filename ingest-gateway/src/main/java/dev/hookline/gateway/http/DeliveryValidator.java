@@ -34,6 +34,8 @@ final class DeliveryValidator {
   private static final long ELEMENT_OVERHEAD_BYTES = 512;
 
   private final OrganisationRegistry organisations;
+  private final BodyTokenFinder bodyTokens =
+      new BodyTokenFinder(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   DeliveryValidator(OrganisationRegistry organisations) {
     this.organisations = organisations;
@@ -162,15 +164,19 @@ final class DeliveryValidator {
   /** Verifies the token in the body of a delivery whose headers have led to this refusal. */
   private Optional<WebhookResponse> authenticateByBody(
       Delivery delivery, String field, WebhookResponse refusal) {
-    Optional<String> token = BodyToken.find(delivery, field);
+    Optional<String> token;
+    try {
+      token = bodyTokens.find(delivery, field);
+    } catch (RefusedDeliveryException e) {
+      return Optional.of(e.response());
+    }
     if (token.isEmpty()) {
       return delivery.headers().first("Authorization").isPresent()
           ? Optional.of(refusal)
           : reject(
               Problem.MISSING_SIGNATURE,
-              ("the token is missing; send it in the header Authorization, or in the field '%s'"
-                      + " within the first %d bytes of a well-formed JSON body")
-                  .formatted(field, BodyToken.searchedBytes(delivery)));
+              "the token is missing; send it in the header Authorization, or in the field '%s' of a JSON body"
+                  .formatted(field));
     }
     RequestHeaders onlyToken = name -> token.filter(any -> name.equals(RequestHeaders.QUERY_TOKEN));
     return authenticate(

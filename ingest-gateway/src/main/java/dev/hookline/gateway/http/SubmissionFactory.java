@@ -18,7 +18,6 @@ import dev.hookline.provider.custom.CustomSources;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -110,13 +109,13 @@ final class SubmissionFactory {
         provider.redaction().map(paths -> paths.apply(event.body())).orElse(event.body());
     Identified identified = provider.identifyElement(event.headers(), payload);
     if (identified.deliveryId().equals(CustomSources.MISSING_ID)
-        && !provider.description().redact().isEmpty()
-        && !Arrays.equals(payload, event.body())) {
+        && !provider.description().redact().isEmpty()) {
+      // A hash could not tell redacted events apart. And if 'each' has missed the elements, this is
+      // the whole body, in which the paths have found nothing.
       throw new RefusedDeliveryException(
           Problem.UNIDENTIFIED,
-          ("element %d of the batch has no usable id in %s, and its hash cannot identify it, because"
-                  + " 'redact' removes a part of it; nothing is stored. Send an id, or correct 'id'"
-                  + " in the description")
+          ("element %d of the batch has no usable id in %s, which 'redact' needs; nothing is stored."
+                  + " Send an id, or correct 'id' or 'each' in the description")
               .formatted(position + 1, provider.description().id()));
     }
     return record(event.withBody(payload), ContentType.JSON, identified, position);

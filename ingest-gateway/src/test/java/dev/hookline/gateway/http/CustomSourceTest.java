@@ -223,11 +223,21 @@ class CustomSourceTest implements EventPublisher {
   }
 
   @Test
-  void aRedactedElementNeedsItsId() {
-    describe("custom-a", Map.of("each", ".", "id", "id", "redact", "ip"));
+  void aRedactedElementNeedsItsIdSoAMissedBatchIsNotStoredWhole() {
+    describe("custom-a", Map.of("each", "events", "id", "id", "redact", "ip"));
 
-    assertRefused(send("custom-a", "[{\"id\":1},{\"ip\":2}]"), 400, "element 2");
+    assertRefused(send("custom-a", "{\"events\":[{\"id\":1},{\"ip\":2}]}"), 400, "element 2");
+    assertRefused(send("custom-a", "{\"event\":[{\"id\":1,\"ip\":2}]}"), 400, "'each'");
     assertThat(published).isEmpty();
+  }
+
+  @Test
+  void eventsThatLackAPartOfTheirIdAreNeverDroppedAsRetries() {
+    describe("custom-a", Map.of("each", ".", "id", List.of("a", "idd"), "retriesDiffer", "true"));
+
+    send("custom-a", "[{\"a\":1,\"id\":1},{\"a\":1,\"id\":2}]");
+
+    assertThat(published).extracting(WebhookRecord::retriesDiffer).containsExactly(false, false);
   }
 
   @Test
@@ -236,14 +246,18 @@ class CustomSourceTest implements EventPublisher {
         Map.of(
             "secrets", Map.of("custom-cloudevents", List.of("secret")),
             "sources", Map.of("custom-cloudevents", Map.of("redact", "data.ip"))));
-    Map<String, String> headers = Map.of("Authorization", "secret", "ce-id", "1");
+    Map<String, String> token = Map.of("Authorization", "secret");
 
-    assertRefused(send("custom-cloudevents", headers, "{\"ip\":1", NOW), 400, "'redact'");
-    send("custom-cloudevents", headers, "{\"ip\":1}", NOW);
+    send("custom-cloudevents", Map.of("Authorization", "secret", "ce-id", "1"), "{\"ip\":1}", NOW);
+    send("custom-cloudevents", Map.of("Authorization", "secret", "ce-id", "2"), "{\"ip\":1", NOW);
+    send("custom-cloudevents", token, "{\"id\":\"3\",\"data_base64\":\"eyJpcCI6MX0=\"}", NOW);
 
-    assertThat(onlyEvent().payload().json())
-        .asString(UTF_8)
-        .isEqualTo("{\"id\":\"1\",\"data\":{\"ip\":null}}");
+    assertThat(published)
+        .extracting(record -> new String(record.body(), UTF_8))
+        .containsExactly(
+            "{\"id\":\"1\",\"data\":{\"ip\":null}}",
+            "{\"id\":\"2\",\"data_base64\":null}",
+            "{\"id\":\"3\",\"data_base64\":null}");
   }
 
   private static void assertRefused(WebhookResponse response, int status, String detail) {

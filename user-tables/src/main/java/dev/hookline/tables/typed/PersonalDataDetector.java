@@ -12,12 +12,13 @@ final class PersonalDataDetector {
   private static final Pattern PERSONAL_PART =
       Pattern.compile(
           "mail|phone|telefon|addr|street|post_?(al|code)|zip_?code|user_?agent|birth|passport|geo_?(ip|loc|graph)|forwarded_?for|latitude|longitude|coordinates"
+              + "|credit_?card|card_?holder|mobile_?n|whats_?app|drivers?_?licen|(national|device)_?id|tax_?n"
               + "|(^|_)(client|remote|source|src|user|real)?ip(s|v?\\d)?(_|$)");
 
   private static final Pattern PERSONAL_WORD =
       Pattern.compile(
-          "(^|_)(mobile|tel|fax|msisdn|zip|city|line[12]|lat|lng|lon|dob|age|gender|avatar|notes?|iban|last_?4|(card|account)_?number|ssn|social_?security|tax_?ids?"
-              + "|login|(access|auth)?token|secret|passw(or)?d|(api|write)_?key|cookies?|authorization|urls?|referr?er|pdf|site)\\d*(_|$)");
+          "(^|_)(mobile|cell|tel|fax|msisdn|zip|city|line[12]|lat|lng|lon|d_?o_?b|cv[cv]|age|gender|avatar|notes?|iban|last_?4|(card|account)_?number|ssn|social_?security|tax_?ids?"
+              + "|login|(access|auth)?token|secret|passw(or)?d|pwd|jwt|(api|write|private|access)_?key|cookies?|authorization|urls?|referr?er|pdf|site)\\d*(_|$)");
 
   /** Objects that describe a person, such as Segment's traits and PostHog's {@code $set}. */
   private static final Pattern PERSONAL_OBJECT =

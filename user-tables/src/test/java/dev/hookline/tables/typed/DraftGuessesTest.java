@@ -38,6 +38,7 @@ class DraftGuessesTest {
         """
         $ip,context.ip,sourceIPAddress,ipAddress,clientip,IPv4,remote_addr,X-Forwarded-For,$geoip_city_name,\
         First Name,FIRSTNAME,$name,surname,name.given,items.assignee.name,E-Mail,emailaddress,emails.value,\
+        creditCard,cvv,pwd,privateKey,mobileno,nationalId,$device_id,tax_number,D-O-B,\
         $phone,phone2,Tel.,User-Agent,dateOfBirth,ZIP Code,traits.plan,properties.$set.role,context.location.region""";
     String harmless =
         """

@@ -215,7 +215,8 @@ public class CustomProvider implements Provider {
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields))
             .flatMap(description::parseTime),
-        description.retriesDiffer());
+        // A mistyped part gives different events one id. As conflicts, they can be recovered.
+        description.retriesDiffer() && id.isComplete(headers, fields));
   }
 
   /** CloudEvents allows any text as an id, so one that is not a valid label is hashed. */

@@ -23,6 +23,11 @@ record IdSelector(List<Selector> parts) {
         fields);
   }
 
+  /** Returns whether each part is present. The parts after the first are optional. */
+  boolean isComplete(RequestHeaders headers, Fields fields) {
+    return parts.stream().skip(1).allMatch(part -> part.read(headers, () -> fields).isPresent());
+  }
+
   /** Like {@link #read}, but takes a first part that is a header from the id that the event had. */
   Optional<String> readAgain(String oldId, Fields fields) {
     RequestHeaders none = name -> Optional.empty();

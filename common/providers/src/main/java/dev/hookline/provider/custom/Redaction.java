@@ -7,9 +7,9 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.provider.json.JsonRedactor;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Removes a source's {@code redact} paths and its {@code tokenField} from each payload. The gateway
@@ -27,16 +27,25 @@ public final class Redaction {
   private static final Pattern PATH =
       Pattern.compile("(?i)(?!headers? ?:|\\$\\.|.*\\[\\d*])(\\*|[^.*]+)(\\.(\\*|[^.*]+)){0,19}");
 
+  /** A path into a CloudEvent's data. No path can reach into encoded data, so all of that goes. */
+  private static final Pattern DATA = Pattern.compile("(data|\\*)(\\..*)?");
+
+  private static final String ENCODED_DATA = "data_base64";
+
   private final JsonRedactor redactor;
   private final String hookId;
 
   private Redaction(SourceDescription description) {
-    List<String> listed = description.redact();
-    redactor =
-        new JsonRedactor(
-            Stream.concat(listed.stream(), description.tokenField().stream()).toList());
-    String hash = ContentHash.of(String.join("\n", new TreeSet<>(listed)).getBytes(UTF_8));
-    hookId = listed.isEmpty() ? "" : HOOK_PREFIX + hash.substring(0, 8);
+    Set<String> paths = new TreeSet<>(description.redact());
+    description.tokenField().ifPresent(paths::add);
+    if (description.cloudEvents() && paths.stream().anyMatch(DATA.asMatchPredicate())) {
+      paths.add(ENCODED_DATA);
+    }
+    redactor = new JsonRedactor(paths);
+    String hash = ContentHash.of(String.join("\n", paths).getBytes(UTF_8));
+    // The SDKs' events are never compared, so they need not carry the id into the job's state.
+    boolean needsHookId = !description.redact().isEmpty() || !description.retriesDiffer();
+    hookId = needsHookId ? HOOK_PREFIX + hash.substring(0, 8) : "";
   }
 
   /** Returns empty if the source stores its payloads unchanged. */
@@ -70,7 +79,12 @@ public final class Redaction {
     }
   }
 
-  /** Returns the hook id of the source's events; empty if only the token is removed. */
+  /** Returns whether a CloudEvent's data is removed if it is not JSON. */
+  public boolean removesEncodedData() {
+    return redactor.removes(ENCODED_DATA);
+  }
+
+  /** Returns the hook id of the source's events, which may be empty. */
   public String hookId() {
     return hookId;
   }

@@ -2,6 +2,7 @@ package dev.hookline.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.management.ThreadMXBean;
 import dev.hookline.provider.Delivery;
@@ -15,20 +16,26 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 /** What a request can cost before its token is known. */
-class BodyTokenTest {
+class BodyTokenFinderTest {
 
   private static final int MIB = 1024 * 1024;
 
   @Test
-  void aCompressedBodyIsSearchedOnlyInProportionToItsSize() throws IOException {
-    assertThat(BodyToken.find(gzip(tokenAfter(MIB / 2)), "key")).contains("secret");
-    assertThat(BodyToken.find(gzip(tokenAfter(2 * MIB)), "key")).isEmpty();
-    assertThat(BodyToken.find(gzip(" ".repeat(2 * MIB) + tokenAfter(0)), "key")).isEmpty();
-    assertThat(BodyToken.find(plain(tokenAfter(2 * MIB)), "key")).contains("secret");
+  void aCompressedBodyIsSearchedBeyondItsSizeOnlyIfAThreadIsFreeForThat() throws Exception {
+    BodyTokenFinder busy = new BodyTokenFinder(0);
+    assertThat(busy.find(gzip(tokenAfter(10_000)), "key")).contains("secret");
+    assertThat(busy.find(plain(tokenAfter(MIB)), "key")).contains("secret");
+    assertThatExceptionOfType(RefusedDeliveryException.class)
+        .isThrownBy(() -> busy.find(gzip(tokenAfter(MIB)), "key"))
+        .matches(refusal -> refusal.response().status() == 503);
+
+    BodyTokenFinder free = new BodyTokenFinder(1);
+    assertThat(free.find(gzip(tokenAfter(26 * MIB)), "key")).isEmpty();
+    assertThat(free.find(gzip(tokenAfter(5 * MIB)), "key")).contains("secret");
   }
 
   @Test
-  void aLongValueIsNotKeptInMemory() {
+  void aLongValueIsNotKeptInMemory() throws RefusedDeliveryException {
     String digits = "1".repeat(20 * MIB);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     for (String json :
@@ -36,7 +43,7 @@ class BodyTokenTest {
       Delivery delivery = plain(json.formatted(digits));
       long before = threads.getCurrentThreadAllocatedBytes();
 
-      assertThat(BodyToken.find(delivery, "key")).as(json).isEmpty();
+      assertThat(new BodyTokenFinder(1).find(delivery, "key")).as(json).isEmpty();
 
       assertThat(threads.getCurrentThreadAllocatedBytes() - before).as(json).isLessThan(10 * MIB);
     }

@@ -15,33 +15,52 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPInputStream;
 
 /**
  * Finds a token in the body of a request that is not authenticated yet. Anyone can send such a
- * request, so the body is read as a stream with constant memory, only up to the token, and no
- * further than is proportionate to the bytes that were sent.
+ * request, so the body is read as a stream with constant memory, and only up to the token.
+ * Thread-safe.
+ *
+ * <p>A few kilobytes of gzip can take a second to search. Only a few threads may therefore search
+ * further than the number of bytes that were sent, which leaves the others to all other senders.
  */
-final class BodyToken {
+final class BodyTokenFinder {
 
-  /** A compressed body is searched up to this many bytes, whatever its compression ratio. */
-  private static final int MIN_SEARCHED_BYTES = 1024 * 1024;
+  /** Any request may be searched this far beyond its own size. */
+  private static final int FREE_BYTES = 32 * 1024;
 
-  private static final long MAX_COMPRESSION_RATIO = 20;
+  private final Semaphore longSearches;
 
-  private BodyToken() {}
-
-  /** Returns how many bytes of the body are searched, after decompression. */
-  static long searchedBytes(Delivery delivery) {
-    long proportionate = MAX_COMPRESSION_RATIO * delivery.body().length;
-    return Math.min(Topics.MAX_BODY_BYTES, Math.max(MIN_SEARCHED_BYTES, proportionate));
+  BodyTokenFinder(int maxLongSearches) {
+    longSearches = new Semaphore(maxLongSearches);
   }
 
-  /** Returns the first top-level string with that name; empty if it is absent or unreadable. */
-  static Optional<String> find(Delivery delivery, String field) {
+  /**
+   * Returns the first top-level string with that name; empty if it is absent or unreadable.
+   *
+   * @throws RefusedDeliveryException with 503, if too many long searches are running
+   */
+  Optional<String> find(Delivery delivery, String field) throws RefusedDeliveryException {
+    Optional<String> token = search(delivery, field, delivery.body().length + FREE_BYTES);
+    if (token.isPresent() || !BodyDecoder.isGzip(delivery)) {
+      return token;
+    }
+    if (!longSearches.tryAcquire()) {
+      throw new RefusedDeliveryException(WebhookResponse.busy());
+    }
+    try {
+      return search(delivery, field, Topics.MAX_BODY_BYTES + FREE_BYTES);
+    } finally {
+      longSearches.release();
+    }
+  }
+
+  private static Optional<String> search(Delivery delivery, String field, int maxBytes) {
     InputStream bytes = new ByteArrayInputStream(delivery.body());
     try (InputStream json = BodyDecoder.isGzip(delivery) ? new GZIPInputStream(bytes) : bytes;
-        JsonParser parser = parser(json, searchedBytes(delivery))) {
+        JsonParser parser = parser(json, maxBytes)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         return Optional.empty();
       }
