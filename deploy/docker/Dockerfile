@@ -57,7 +57,7 @@ USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["hookline"]
 
-# Not for servers: the command with the simulator, for `demo` and `send`.
+# Not for servers: the command with the simulator, for `demo` and `send --examples`.
 FROM cli AS simulator
 COPY --from=dist /hookline/target/dist/lib/standalone /opt/hookline/lib
 COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples-7.6.1-0dee94dd707a
@@ -65,8 +65,7 @@ ENV HOOKLINE_CACHE=/opt/hookline/cache
 
 FROM flink:2.2.1-java17 AS job
 COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/
-COPY deploy/docker/flink deploy/docker/start-flink deploy/docker/start-ha-jobmanager deploy/docker/log4j2.properties \
-  /opt/hookline/flink/
+COPY deploy/docker/flink deploy/docker/start-flink deploy/docker/log4j2.properties /opt/hookline/flink/
 # 9999 is the user flink of the base. The new volumes become that user's.
 USER root
 RUN mkdir -p /var/lib/hookline/flink /var/lib/hookline/temp && chown -R 9999:9999 /var/lib/hookline \

@@ -7,7 +7,7 @@
 {{- .Release.Name }}-job
 {{- end }}
 
-{{/* as in deploy/docker/start-ha-jobmanager */}}
+{{/* as in deploy/docker/flink/start-jobmanager */}}
 {{- define "hookline.jobId" }}00000000000000000000000000000001{{ end }}
 
 {{/* The first Service leaves out a JobManager that is lost. The second one tells why none is ready. */}}

@@ -43,7 +43,6 @@ spec:
           {{- include "hookline.container" (list $ "job" .Values.job.jobManager.resources) | nindent 10 }}
           args:
             - ha-jobmanager
-            - {{ include "hookline.clusterId" $ }}
             {{- include "hookline.flinkArguments" $ | indent 12 }}
           env:
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
